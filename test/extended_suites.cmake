@@ -17,6 +17,7 @@ set(extended_suites
   "postgres/agency/tasks            agency/tasks postgres/drill-agency-tasks"
   "postgres/identity/accounts       identity/accounts postgres/drill-guest-checkout"
   "postgres/drill-agency-alerts     drill/agency-alerts postgres/agency/service"
+  "postgres/drill-agency-disruptions drill/agency-disruptions postgres/drill-agency-tasks"
   "postgres/drill-agency-terminals  drill/agency-terminals postgres/agency/directory"
   "postgres/drill-counter           drill/counter postgres/back_office/counter"
   "postgres/drill-durable-requests  drill/durable-requests drill/cluster"
@@ -39,6 +40,7 @@ set(extended_suites
   "agency-console/entry             agency/nlu agency/host"
   "agency-console/integration       drill/agency-integration"
   "agency-console/offices           agency/directory"
+  "agency-console/rail-offers       drill/agency-changes"
   "agency-console/results           drill/agency-tasks"
   "agency-console/settings          server/api"
   "agency-console/tasks             drill/agency-tasks agency-console/journey"
@@ -83,7 +85,9 @@ set(extended_suites
   "shop/return-trip                 drill/lowest-fares"
   "shop/trips                       drill/trips"
   "shop/watch-job                   drill/watch-jobs drill/newcomer"
+  "shop/watch-party                 retail/watch server/api"
   "watch/nodes                      drill/watch-nodes"
+  "watch/take-over                  cli/watch cli/commands"
   "watch/upgrade                    cli/watch")
 
 foreach(line IN LISTS extended_suites)

@@ -406,6 +406,10 @@ schemas:
             check_in_closed,
             watched_station_unknown,
             watched_trains_removed,
+            watched_trains_cancelled,
+            watched_trains_not_running,
+            watched_trains_late,
+            watched_passengers_ticketed,
             unknown_job,
             job_running,
             unknown_message,
@@ -462,6 +466,8 @@ schemas:
             count_unchanged,
             too_many_corrections,
             own_sale,
+            reseller_suspended,
+            paid_from_agency_funds,
             approval_required,
             approval_declined,
             approval_expired,
@@ -524,6 +530,8 @@ schemas:
             task_not_retryable,
             task_outcome_unknown,
             terminal_has_tasks,
+            terminal_outdated,
+            change_is_rail_only,
             invalid_top_up_amount,
             too_many_top_ups,
             no_leader,
@@ -603,6 +611,8 @@ schemas:
         items: {$ref: PlaceMatch}
         description: "With `unknown_station` and `ambiguous_station` from a journey search or a new watch job: what may have been meant, the
           likeliest first."
+      available: {$ref: Money, description: "With `insufficient_balance` of a reseller: its balance and unused credit."}
+      missing: {$ref: Money, description: And what it lacks for this sale.}
       impact: {$ref: CatalogImpact}
       problems: {type: array, description: With `catalog_invalid`., items: {$ref: CatalogProblem}}
       remedy: {type: string, description: "With `feed_unusable`: what to do."}

@@ -290,6 +290,7 @@ schemas:
             seats_seen,
             waitlist_joined,
             watch_stopped,
+            watch_disrupted,
             schedule_changed,
             train_delayed,
             platform_changed,

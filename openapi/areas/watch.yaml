@@ -180,6 +180,11 @@ schemas:
         type: string
         pattern: ^[0-2][0-9]:[0-5][0-9]$
         description: If earlier than `leaves_from`, the window ends on the morning after each date.
+      arrives_by:
+        type: string
+        pattern: ^[0-2][0-9]:[0-5][0-9]$
+        description: The latest arrival, in the local time of the destination. On the day after each date unless it is later than `leaves_from`.
+          Like the departure window, it applies to expected times.
       duration_max_minutes: {type: integer, maximum: 20160, minimum: 1, description: Of the journey.}
       price_max: {type: integer, maximum: 10000000000, minimum: 1, description: "Of an adult's ticket without extras and discounts, in the currency's minor unit"}
       product: {type: string, x-max-bytes: 64, description: "The code of a fare. The job takes no other. Left out: the default fare."}
@@ -192,7 +197,8 @@ schemas:
       fewest:
         type: integer
         minimum: 1
-        description: "If there are not enough seats for everyone, book for at least this many passengers, in the order given. Default: all."
+        description: "If there are not enough seats for everyone, book for at least this many passengers, in the order given, and go on for the
+          others. Default: all who have no ticket."
     additionalProperties: false
 
   WatchJob:
@@ -204,9 +210,17 @@ schemas:
       status:
         type: string
         enum: [WATCHING, ORDERED, TOLD, STOPPED, OVER]
-        description: "ORDERED: once, and never again; to be paid like any order."
+        description: "ORDERED: for everybody who had no ticket; to be paid like any order. After a partial order the job is still WATCHING."
       created_at: {type: string, format: date-time}
-      order_id: {type: [string, "null"]}
+      order_id: {type: [string, "null"], description: Its latest order. `party` has all of them.}
+      party:
+        type: array
+        items: {$ref: WatchedPassenger}
+        description: In the order of the request. Absent for a job that an earlier release has ordered for.
+      disruptions:
+        type: array
+        items: {$ref: WatchedDisruption}
+        description: Up to ten of its trains that are cancelled or at least five minutes late. Only while it is WATCHING, and absent without any.
       waitlist_order_id: {type: [string, "null"], description: "What it has on the waitlist: to be paid, or in the queue."}
       order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
       waitlist_order_status:
@@ -289,6 +303,7 @@ schemas:
             pattern: ^[0-2][0-9]:[0-5][0-9]$
             description: In the local time of the boarding station.
           leaves_until: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$"}
+          arrives_by: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: Absent without a limit.}
           duration_max_minutes: {type: integer, minimum: 0, description: "0: any"}
           price_max: {type: integer, minimum: 0, description: "Of an adult's ticket, in the currency's minor unit; 0: any"}
           passengers: {type: integer, minimum: 1}
@@ -314,7 +329,7 @@ schemas:
                 to try."
             why:
               type: [object, "null"]
-              description: Why an order was refused, or why the server stopped the job.
+              description: Why an order was refused or no train will do, or why the server stopped the job.
               required: [code, zh, en]
               properties:
                 code: {type: string}
@@ -323,6 +338,28 @@ schemas:
             service: {type: string}
             date: {type: string, description: Of the train's first stop; empty where no train is meant.}
             class: {type: string}
+
+  WatchedPassenger:
+    type: object
+    required: [name, status]
+    properties:
+      name: {type: string}
+      status:
+        type: string
+        enum: [WAITING, ORDERED, PENDING, TICKETED]
+        description: "WAITING: has nothing. ORDERED: by this job, which orders once for each passenger. PENDING: has an unpaid hold or a waitlist
+          place in another order; if that lapses, the job looks again. TICKETED: by another order."
+      order_id: {type: string, description: "Absent while WAITING, and for a ticket that another account bought."}
+      order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
+
+  WatchedDisruption:
+    type: object
+    required: [service, date, cancelled, delay_minutes]
+    properties:
+      service: {type: string}
+      date: {type: string, format: date, description: Of the train's first stop.}
+      cancelled: {type: boolean}
+      delay_minutes: {type: integer, description: "The greater of the delays at the job's two stations."}
 
   WatchedExtra:
     type: object

@@ -53,8 +53,9 @@ enum class letter_kind : std::uint8_t {
   booking_email_changed,  // bookings: a guest's references
   refund_failed,          // order, amount: it came back from the buyer's bank
   compensation_due,       // a late journey can be claimed
+  watch_disrupted,        // journey, why: a watch job has no usable train for now
 };
-constexpr auto kLastLetterKind = letter_kind::compensation_due;
+constexpr auto kLastLetterKind = letter_kind::watch_disrupted;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

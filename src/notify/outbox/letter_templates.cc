@@ -196,6 +196,7 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::new_sign_in:
     case letter_kind::seats_seen:
     case letter_kind::watch_stopped:
+    case letter_kind::watch_disrupted:
     case letter_kind::email_changed:
     case letter_kind::booking_email_changed:
       break;  // template_of has these
@@ -397,6 +398,7 @@ If you did not request it, you can safely ignore this email.)"};
     case letter_kind::new_sign_in:
     case letter_kind::seats_seen:
     case letter_kind::watch_stopped:
+    case letter_kind::watch_disrupted:
     case letter_kind::email_changed:
     case letter_kind::booking_email_changed:
       break;  // template_of has these
@@ -486,6 +488,18 @@ letter_template template_of(letter_kind kind, language in) {
 @email.watch_stopped.reason
 
 @email.watch_stopped.note
+
+?[@email.watch_stopped.button]({link}))"};
+    case letter_kind::watch_disrupted:
+      return {"@email.watch_disrupted.subject", R"(@email.greeting
+
+@email.watch_disrupted.intro
+
+*{journey}*
+
+@email.watch_stopped.reason
+
+@email.watch_disrupted.note
 
 ?[@email.watch_stopped.button]({link}))"};
     default:

@@ -29,10 +29,13 @@ struct phrases {
 constexpr auto kWordings = std::to_array<phrases>({
     {"push.title.ordered",
      "push.journey\n"
+     "push.delay|push.early\n"
+     "push.expected\n"
      "push.people\n"
      "push.reference|push.order\n"
      "push.surcharge|push.due\n"
-     "push.pay_at|push.pay_by|push.pay_soon\n"},
+     "push.pay_at|push.pay_by|push.pay_soon\n"
+     "push.left|push.left_count\n"},
     {"push.title.waiting",
      "push.journey\n"
      "push.people\n"
@@ -40,6 +43,7 @@ constexpr auto kWordings = std::to_array<phrases>({
      "push.deposit_at|push.deposit_by|push.deposit_soon\n"},
     {"push.title.seats_seen",
      "push.journey\n"
+     "push.delay|push.early\n"
      "push.free_seats\n"
      "push.not_changed\n"
      "push.better|push.book_at|push.book\n"},

@@ -57,6 +57,9 @@ bool brings_tickets(order_news const& news) {
 
 outbound::email_content compose(draft email, booking_link const& link) {
   add_news(email);
+  if (auto const& left = email.update.news.front().left; !left.empty()) {
+    email.add(email.say("email.news.still_watching", {{"names", email.names(left)}}));
+  }
   add_card(email, !link.has_token);
   auto const must_choose = add_options(email);
   email.content.blocks.push_back({.style = block_style::button,

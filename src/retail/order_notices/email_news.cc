@@ -280,6 +280,7 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::new_sign_in:
     case letter_kind::seats_seen:
     case letter_kind::watch_stopped:
+    case letter_kind::watch_disrupted:
     case letter_kind::report:
     case letter_kind::agency_notice:
     case letter_kind::staff_invitation:
@@ -348,7 +349,7 @@ late_start late_start_of(draft const& d, order_news const& news, ticket_route co
   auto const delay = route.status.departure_shift();
   auto const is_early = delay < seconds{0};
   if (delay == seconds{0} ||
-      !(news.is_sale() || (is_early && news.kind == letter_kind::train_delayed))) {
+      !(news.is_sale() || news.job || (is_early && news.kind == letter_kind::train_delayed))) {
     return {};
   }
   auto const& from = route.current().from;

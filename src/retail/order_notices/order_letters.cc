@@ -19,6 +19,7 @@
 #include "retail/order_notices/order_news.h"
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
+#include "retail/watch/watch_party.h"
 #include "sales/read_model/begun_payments.h"
 #include "sales/read_model/order_view.h"
 
@@ -62,6 +63,18 @@ bool is_about_guest_hold(letter const& message, booking_update const& update) {
   return outbound::is_train_change(message.kind) &&
          message.facts.contains(outbound::kOrderLinkFact) &&
          update.first_order().status == order_status::reserved;
+}
+
+// The job may not have stored this order yet.
+std::vector<passenger_id> left_after(std::optional<watch_job> job, stored_order const& order) {
+  auto out = std::vector<passenger_id>{};
+  if (job && job->state == watch_state::watching) {
+    job->progress.party = party_after(*job, order.order, order.tickets);
+    for (auto const& who : waiting_passengers(*job)) {
+      out.push_back(who.passenger);
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -305,6 +318,9 @@ std::optional<stored_booking> order_letters::impl::booking_of(order_news& news) 
     news.tickets &= ~untravellable_tickets(*order);
   }
   if (!is_worth_a_letter(news, *order)) return std::nullopt;
+  if (news.job && news.kind == letter_kind::seats_held) {
+    news.left = left_after(with.jobs.find(*news.job), *order);
+  }
   if (news.kind == letter_kind::waitlist_ended) {
     news.amount = order->returned;
   }

@@ -37,11 +37,12 @@ struct order_news {
   minor_units reclaimed{};                     // as in tickets_refunded
   minor_units restored{};                      // the part of `amount` from discount_returned
   std::vector<former_seat> former_seats{};
-  bool is_partial = false;       // as in tickets_refunded
-  bool is_swap = false;          // of schedule_changed: only the vehicle is another
-  bool is_compensation = false;  // of a refund of no ticket: it is for a delay
-  bool is_kept = false;          // as in order_affected; of order_moved, its second legs are
-  std::string returned_code{};   // as in tickets_refunded
+  bool is_partial = false;           // as in tickets_refunded
+  bool is_swap = false;              // of schedule_changed: only the vehicle is another
+  bool is_compensation = false;      // of a refund of no ticket: it is for a delay
+  bool is_kept = false;              // as in order_affected; of order_moved, its second legs are
+  std::string returned_code{};       // as in tickets_refunded
+  std::vector<passenger_id> left{};  // those for whom `job` goes on
 
   // Whether its order has just got its tickets, or its card.
   bool is_sale() const {

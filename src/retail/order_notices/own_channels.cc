@@ -62,6 +62,8 @@ std::optional<channels::event> event_of(letter_kind about) {
       return channels::event::seats_seen;
     case letter_kind::watch_stopped:
       return channels::event::over;
+    case letter_kind::watch_disrupted:
+      return channels::event::trouble;
     default:
       return std::nullopt;  // nothing to hurry for
   }

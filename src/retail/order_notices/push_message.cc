@@ -155,6 +155,13 @@ outbound::letter push_message(booking_update const& update,
     facts.add("until", deadline_of(schedule, order, to.speaks));
     facts.add("amount", printed_money(news.amount, order.money, to.speaks));
   }
+  if (news.kind == letter_kind::seats_held && !order.routes.empty() &&
+      order.routes.front().status.departure_shift() != seconds{0}) {
+    add_delay(facts, order.routes.front(), to.speaks);
+  }
+  if (!news.left.empty()) {
+    facts.add("left_count", std::to_string(news.left.size()));
+  }
   for (auto const& journey : update.booking.journeys) {
     add_broken_journey(facts, schedule, news.kind, journey, to.speaks);
   }

@@ -41,6 +41,11 @@ outbound::letter letter_about(timetable const& schedule,
           .facts = {{"journey", std::move(journey)}, {"link", site + "/journeys?" + search}}};
 }
 
+outbound::letter_kind letter_kind_of(watch_failure const& failure) {
+  return failure.is_stopped ? outbound::letter_kind::watch_stopped
+                            : outbound::letter_kind::watch_disrupted;
+}
+
 outbound::letter letter_about(timetable const& schedule,
                               watch_failure const& failure,
                               recipient const& to,
@@ -55,7 +60,7 @@ outbound::letter letter_about(timetable const& schedule,
   auto const date = to.is_channel ? numeric_date(day, to.speaks) : local_date(day, to.speaks);
   return {.to = to.address,
           .in = to.speaks,
-          .kind = outbound::letter_kind::watch_stopped,
+          .kind = letter_kind_of(failure),
           .facts = {{"journey", fmt::format("{} – {}, {}", name(route.from), name(route.to), date)},
                     {"link", site + "/watch"},
                     {"why", say.reason(failure.why)}}};

@@ -12,7 +12,8 @@ outbound::letter letter_about(timetable const&,
                               watch_find const&,
                               recipient const&,
                               std::string const& site);
-// The message to the owner of a job that cannot succeed.
+outbound::letter_kind letter_kind_of(watch_failure const&);
+// The message to the owner of a job that cannot succeed, or not for now.
 outbound::letter letter_about(timetable const&,
                               watch_failure const&,
                               recipient const&,

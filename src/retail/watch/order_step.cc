@@ -22,4 +22,12 @@ std::optional<order_step> order_step::in(event const& happened) {
   return std::visit(step_reader{}, happened);
 }
 
+std::vector<held_ticket> order_step::tickets_in(event const& happened) {
+  if (auto const* const reserved = std::get_if<order_reserved>(&happened)) {
+    return reserved->tickets;
+  }
+  auto const* const granted = std::get_if<order_granted>(&happened);
+  return granted != nullptr ? granted->tickets : std::vector<held_ticket>{};
+}
+
 }  // namespace chepiao

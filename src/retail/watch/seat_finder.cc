@@ -186,7 +186,7 @@ std::optional<watch_chance> chance_of(seat_finder const& by,
   for (auto const& leg : option.legs) {
     auto const& room = rooms.emplace_back(by, wish, leg);
     // More of a way never has more seats; a quota may keep them for those who go far.
-    if ((option.is_longer && !room.has_quota()) ||
+    if ((option.is_longer() && !room.has_quota()) ||
         !room.may_have_room(seats_needed(first(enough)))) {
       return std::nullopt;
     }
@@ -211,20 +211,25 @@ std::optional<watch_chance> chance_of(seat_finder const& by,
 }  // namespace
 
 std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
-                                                    std::span<watch_option const> options) const {
+                                                    std::span<watch_option const> options,
+                                                    std::optional<departure_id> only) const {
   auto const all = wish.passengers.size();
   auto const enough =
       std::max<std::size_t>(wish.fewest == 0 ? all : std::min<std::size_t>(wish.fewest, all), 1);
   auto const live = live_timetable{places.rules.schedule, places.rules.limits, seats};
   for (auto i = std::size_t{0}; i < options.size(); ++i) {
     auto const& option = options[i];
+    if (only && option.legs.front().way.departure != *only) {
+      continue;
+    }
     auto const version = version_of(seats, option);
     auto const is_sold = option.not_before <= places.now &&
                          !option.has_left(places.rules.schedule, seats, places.now);
     if (!is_sold || option.refused_at == version + 1 || option.is_broken(live)) {
       continue;
     }
-    if (auto chance = chance_of(*this, wish, option, enough)) {
+    auto chance = chance_of(*this, wish, option, enough);
+    if (chance && option.is_in_time(places.rules.schedule, seats, wish)) {
       chance->option = i;
       chance->version = version;
       return chance;
@@ -239,9 +244,9 @@ std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
   auto out = waiting_choice{limits};
   for (auto const& option : options) {
     auto const& [way, place_class] = option.legs.front();
-    auto const is_exact = option.legs.size() == 1 && !option.is_longer;
+    auto const is_exact = option.legs.size() == 1 && !option.is_longer();
     auto const is_open =
-        option.not_before <= places.now &&
+        option.not_before <= places.now && option.is_in_time(places.rules.schedule, seats, wish) &&
         !option.has_left(places.rules.schedule, seats, places.now + limits.cut_offs.front());
     auto const asked = wish_request{.departure = way.departure,
                                     .from = way.from,

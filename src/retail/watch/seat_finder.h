@@ -30,8 +30,11 @@ struct seat_finder {
   availability const& seats;
 
   // The best liked option with room, at no more than the wish's price, that is on sale and was not
-  // refused since its departures changed.
-  std::optional<watch_chance> operator()(watch_wish const&, std::span<watch_option const>) const;
+  // refused since its departures changed. Its expected times are within the wish's limits. With
+  // `only`, it begins on that departure.
+  std::optional<watch_chance> operator()(watch_wish const&,
+                                         std::span<watch_option const>,
+                                         std::optional<departure_id> only = {}) const;
 
   // What may be waited for instead, best liked first: trains that go just as wished and are on
   // sale, at no more than the wish's price, full; as many as one request may name.

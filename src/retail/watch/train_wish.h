@@ -13,6 +13,22 @@
 
 namespace chepiao {
 
+// How much later than scheduled a journey leaves and arrives; negative if it is early.
+struct journey_delay {
+  seconds departure{};
+  seconds arrival{};
+};
+journey_delay delay_of(timetable const&,
+                       availability const&,
+                       direct_journey const& first,
+                       direct_journey const& last);
+// The time limit that a journey on these legs fails with this delay: window, arrival or none.
+watch_criterion failed_time(timetable const&,
+                            watch_wish const&,
+                            direct_journey const& first,
+                            direct_journey const& last,
+                            journey_delay = {});
+
 // What a wish says of single trains.
 struct train_wish {
   timetable const& schedule;
@@ -26,6 +42,7 @@ struct train_wish {
   };
 
   // The first criterion that a direct journey fails. Prices change, so they are not tested here.
+  // So do delays: it is enough that the scheduled or the expected times fit.
   watch_criterion first_failed(direct_journey const&, availability const&, instant now) const;
   // By its numbers.
   bool may_be(service const&) const;

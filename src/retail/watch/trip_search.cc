@@ -44,10 +44,11 @@ struct trip_legs {
   }
 };
 
-bool is_wanted(watch_wish const& wish, planned_journey const& way) {
+bool is_wanted(timetable const& schedule, watch_wish const& wish, planned_journey const& way) {
   auto const takes = way.arrives() - way.departs();
   return way.changes() == 1 && way.legs[0].departure != way.legs[1].departure &&
-         (wish.minutes_max == 0 || takes <= std::chrono::minutes{wish.minutes_max});
+         (wish.minutes_max == 0 || takes <= std::chrono::minutes{wish.minutes_max}) &&
+         failed_time(schedule, wish, way.legs[0], way.legs[1]) == watch_criterion::none;
 }
 
 watched_leg leg_of(timetable const& schedule, direct_journey const& way) {
@@ -78,7 +79,7 @@ std::optional<direct_journey> next_onward_train(live_timetable const& live,
       auto const& run = *schedule.find(next.departure.service);
       if (next.departs >= earliest && next.departs <= latest && live.connects(feeder, next) &&
           trains.may_be(run) && !trains.classes_of(run).empty() &&
-          is_wanted(wish, planned_journey{.legs = {feeder, next}})) {
+          is_wanted(schedule, wish, planned_journey{.legs = {feeder, next}})) {
         return next;
       }
     }
@@ -110,7 +111,8 @@ std::vector<watched_trip> trips_of(planner const& plan,
                               .not_before = now + milliseconds{1},
                               .changes_max = 1},
                              trip_legs{.trains = trains, .from = from, .to = to});
-      std::erase_if(found, [&](planned_journey const& each) { return !is_wanted(wish, each); });
+      std::erase_if(found,
+                    [&](planned_journey const& each) { return !is_wanted(schedule, wish, each); });
       std::ranges::stable_sort(
           found, {}, [](planned_journey const& each) { return each.arrives() - each.departs(); });
       found.resize(std::min(found.size(), kTripsOfDayMax));

@@ -33,6 +33,8 @@ char const* request_field_of(watch_criterion criterion) {
       return "not_services";
     case watch_criterion::window:
       return "leaves_from";
+    case watch_criterion::arrival:
+      return "arrives_by";
     case watch_criterion::duration:
       return "duration_max_minutes";
     case watch_criterion::classes:

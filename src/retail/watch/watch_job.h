@@ -71,14 +71,17 @@ struct watch_wish {
   std::vector<std::string> unmatched_services = {};
   std::string product = {};     // the code of a fare; empty: the default one
   std::string promo_code = {};  // normalized; empty: none
+  std::optional<std::int32_t> arrives_by_minute = {};
 
-  departure_window window() const { return {leaves_from_minute, leaves_until_minute}; }
+  departure_window window() const {
+    return {leaves_from_minute, leaves_until_minute, arrives_by_minute};
+  }
   std::vector<service_day> boarding_days() const { return window().boarding_days(days); }
 };
 
 enum class watch_state : std::uint8_t {
   watching = 0,
-  ordered = 1,  // once, and never again
+  ordered = 1,  // for everybody who had no ticket
   told = 2,     // there were seats, and it was only to tell, or to try
   stopped = 3,  // by its owner, by another of its group, or because it cannot succeed
   over = 4,     // the last train has left
@@ -114,15 +117,46 @@ struct watch_waiting {
   instant not_before{};                // it joins again
 };
 
+// What one passenger of a job has.
+struct watched_passenger {
+  enum class status : std::uint8_t {
+    waiting,
+    ordered,   // by this job, which orders once for each passenger whatever becomes of that order
+    pending,   // another order's unpaid hold or waitlist place
+    ticketed,  // by another order
+  };
+
+  status has{};
+  std::optional<order_id> order = {};  // none for a ticket that another account bought
+  std::optional<departure_id> departure = {};
+  friend bool operator==(watched_passenger const&, watched_passenger const&) = default;
+};
+
+// A late or cancelled train of a job.
+struct disrupted_train {
+  departure_id departure;
+  std::int32_t delay_minutes = 0;
+  bool is_cancelled = false;
+  friend bool operator==(disrupted_train const&, disrupted_train const&) = default;
+};
+
+// What a job has learned of its passengers and trains.
+struct watch_progress {
+  std::vector<watched_passenger> party = {};  // by position in the wish; empty: all are waiting
+  std::vector<disrupted_train> trains = {};
+  std::string alert = {};  // the code of why no train will do for now, once the owner knows it
+};
+
 struct watch_job {
   watch_id id{};
   account_id account{};
   watch_wish wish;
   instant created_at{};
   watch_state state{};
-  std::optional<order_id> order = {};
+  std::optional<order_id> order = {};  // the latest
   watch_waiting waits = {};
   std::vector<watch_news> news = {};  // the latest, the newest last
+  watch_progress progress = {};
 };
 
 // Who asked earlier is served first.

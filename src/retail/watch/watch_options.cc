@@ -124,7 +124,7 @@ class option_search {
         }
         // Not before the wished way itself is to be had: that one is cheaper.
         out.push_back({.legs = {{.way = way, .place_class = out[i].legs.front().place_class}},
-                       .is_longer = true,
+                       .ride = out[i].legs.front().way,
                        .not_before = std::max(out[i].not_before, opening_of(way))});
       }
     }
@@ -198,6 +198,37 @@ class option_search {
 };
 
 }  // namespace
+
+bool watch_option::is_in_time(timetable const& schedule,
+                              availability const& seats,
+                              watch_wish const& wish) const {
+  return !wish.window().has_limits() ||
+         failed_time(schedule, wish, first_ride(), last_ride(),
+                     delay_of(schedule, seats, first_ride(), last_ride())) == watch_criterion::none;
+}
+
+std::vector<departure_id> delayed_into_limits(timetable const& schedule,
+                                              availability const& seats,
+                                              watch_wish const& wish) {
+  auto const fits = [&](direct_journey const& way, journey_delay delay) {
+    return failed_time(schedule, wish, way, way, delay) == watch_criterion::none;
+  };
+  auto out = std::vector<departure_id>{};
+  for (auto const& between : wish.ways) {
+    auto const from = resolve_place(schedule, between.from);
+    auto const to = resolve_place(schedule, between.to);
+    for (auto const day : wish.boarding_days()) {
+      for (auto const& way : direct_journeys(schedule, from, to, day)) {
+        auto const delay = delay_of(schedule, seats, way, way);
+        auto const is_on_time = delay.departure == seconds{0} && delay.arrival == seconds{0};
+        if (!is_on_time && fits(way, delay) && !fits(way, {})) {
+          out.push_back(way.departure);
+        }
+      }
+    }
+  }
+  return out;
+}
 
 std::optional<direct_journey> way_of(timetable const& schedule, watched_leg const& leg) {
   auto const from = schedule.station_by_code(leg.from);

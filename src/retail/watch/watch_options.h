@@ -28,12 +28,18 @@ inline constexpr auto kWatchLegsMax = std::size_t{2};
 // One journey that would do.
 struct watch_option {
   boost::container::static_vector<watch_leg, kWatchLegsMax> legs;  // in order of travel, never none
-  bool is_longer = false;                                          // than the way that was wished
+  std::optional<direct_journey> ride = {};  // the part that is travelled of a longer ticket
   // When it goes on sale, or the wish begins; later where a refusal will last.
   instant not_before{};
   std::optional<refusal_id> refused{};  // what was told of it last
   std::uint64_t refused_at = 0;  // one more than the counts' version when it was not to be had
 
+  bool is_longer() const { return ride.has_value(); }
+  // The first and the last leg, as they are travelled.
+  direct_journey const& first_ride() const { return ride ? *ride : legs.front().way; }
+  direct_journey const& last_ride() const { return ride ? *ride : legs.back().way; }
+  // Whether its expected times are within the wish's limits.
+  bool is_in_time(timetable const&, availability const&, watch_wish const&) const;
   instant departs() const { return legs.front().way.departs; }  // by the timetable
   bool has_left(timetable const& schedule, availability const& seats, instant now) const {
     return departs() - departure_status::kEarlyMax <= now &&
@@ -52,6 +58,10 @@ std::optional<direct_journey> way_of(timetable const&, watched_leg const&);
 // left.
 std::vector<watch_option> options_of(
     timetable const&, availability const&, sale_limits const&, watch_wish const&, instant now);
+// The direct trains that are within the wish's time limits only because they are late or early.
+std::vector<departure_id> delayed_into_limits(timetable const&,
+                                              availability const&,
+                                              watch_wish const&);
 inline constexpr auto kWatchOptionsMax = std::size_t{500};
 // Of those, where they are wished.
 inline constexpr auto kLongerOptionsMax = std::size_t{150};

@@ -32,6 +32,10 @@ order_id waiting_order_id_for(watch_id job, instant now) {
   return id_with(~std::to_underlying(job), now);
 }
 
+instant time_of(order_id order) {
+  return instant{milliseconds{static_cast<std::int64_t>(order.high >> 16U)}};
+}
+
 bool is_order_of(order_id order, watch_id job) {
   return order.low == std::to_underlying(job);
 }

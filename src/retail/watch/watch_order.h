@@ -14,6 +14,8 @@ namespace chepiao {
 order_id order_id_for(watch_id, instant now);
 order_id waiting_order_id_for(watch_id, instant now);
 
+instant time_of(order_id);  // that it was made with
+
 bool is_order_of(order_id, watch_id);
 bool is_waiting_order_of(order_id, watch_id);
 

@@ -58,7 +58,7 @@ constexpr auto kPostgresNumberedNews = "ALTER TABLE news ADD COLUMN number INTEG
 
 constexpr auto kColumns = std::string_view{
     "SELECT id, account, created_at, state, wish, order_id, waits_order, "
-    "waits_last, waits_not_before FROM jobs "};
+    "waits_last, waits_not_before, progress FROM jobs "};
 
 template <typename Id>
 std::int64_t number_of(Id id) {
@@ -78,7 +78,8 @@ watch_job read_job(sql::statement const& row) {
           .order = parse_order_id(row.text(5)),
           .waits = {.order = parse_order_id(row.text(6)),
                     .last = parse_order_id(row.text(7)),
-                    .not_before = moment(row.integer(8))}};
+                    .not_before = moment(row.integer(8))},
+          .progress = progress_of_bytes(row.blob(9))};
 }
 
 void bind_order(sql::statement& to, int at, std::optional<order_id> order) {
@@ -95,6 +96,14 @@ void write_waiting(sql::connection& db, watch_id job, watch_waiting const& waits
   bind_order(update, 1, waits.order);
   bind_order(update, 2, waits.last);
   update.bind(3, waits.not_before.time_since_epoch().count()).bind(4, number_of(job)).run();
+}
+
+void write_progress(sql::connection& db, watch_id job, watch_progress const& progress) {
+  auto const bytes = bytes_of(progress);
+  db.prepare("UPDATE jobs SET progress = ? WHERE id = ?")
+      .bind_blob(1, bytes)
+      .bind(2, number_of(job))
+      .run();
 }
 
 std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
@@ -125,8 +134,9 @@ store_definition watch_jobs_store() {
           .backup = backup_phase::by_module,
           .migrations = {{1, kWatchTables},
                          {2, kWaitlistColumns},
-                         {3, kNumberedNews, kPostgresNumberedNews}},
-          .plain_blobs = {"jobs.wish"},
+                         {3, kNumberedNews, kPostgresNumberedNews},
+                         {4, "ALTER TABLE jobs ADD COLUMN progress BLOB;"}},
+          .plain_blobs = {"jobs.wish", "jobs.progress"},
           .exempt = {{"an account keeps its latest 50 ended jobs", {"jobs"}},
                      {"a job keeps its latest news", {"news"}}}};
 }
@@ -203,6 +213,9 @@ void watch_records::write(std::span<change const> changes) {
     }
     if (is_there && each.waits) {
       write_waiting(db_, each.job, *each.waits);
+    }
+    if (is_there && each.progress) {
+      write_progress(db_, each.job, *each.progress);
     }
     auto owner = db_.prepare("SELECT account FROM jobs WHERE id = ?");
     if (owner.bind(1, number_of(each.job)).step()) {

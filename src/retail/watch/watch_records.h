@@ -37,7 +37,8 @@ class watch_records {
     watch_state state{};
     std::optional<order_id> order = {};
     std::optional<watch_news> news = {};
-    std::optional<watch_waiting> waits = {};  // none: as before
+    std::optional<watch_waiting> waits = {};      // none: as before
+    std::optional<watch_progress> progress = {};  // likewise
   };
   void write(std::span<change const>);
   // The account is erased.

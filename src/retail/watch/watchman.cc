@@ -4,10 +4,14 @@
 #include <array>
 #include <iterator>
 
+#include <fmt/format.h>
+
 #include "platform/base/failure.h"
+#include "retail/watch/refusals.h"
 #include "retail/watch/trip_search.h"
 #include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
+#include "retail/watch/watch_party.h"
 #include "retail/watch/watch_products.h"
 #include "retail/watch_rules/lasting_refusal.h"
 #include "sales/command/product_refusals.h"
@@ -19,6 +23,7 @@ namespace {
 
 constexpr auto kSleepMax = milliseconds{1'000};  // the wall clock may be set
 constexpr auto kBeginTimeout = milliseconds{500};
+constexpr auto kReadAgain = milliseconds{10};
 constexpr auto kShortRest = seconds{1};
 constexpr auto kLongRest = seconds{30};
 // Quotas let go of seats, and fares change, by the clock alone.
@@ -47,6 +52,20 @@ bool is_in(List const& list, refusal_id code) {
 // The job under whose key this one asks.
 watch_id asks_as(watch_job const& job) {
   return job.wish.asks_as == watch_id{} ? job.id : job.wish.asks_as;
+}
+
+// The first order has one key for the job's whole group.
+std::string job_order_key(watch_job const& job) {
+  auto const made = order_count(job);
+  return made == 0 ? to_text(asks_as(job)) : fmt::format("{} order {}", to_text(job.id), made);
+}
+
+// The first passenger who has something on a departure; on this one, if it is given.
+watched_passenger const* companion_of(watch_job const& job, std::optional<departure_id> on = {}) {
+  auto const found = std::ranges::find_if(job.progress.party, [&](watched_passenger const& who) {
+    return who.departure && (!on || (who.departure == on && who.order));
+  });
+  return found == job.progress.party.end() ? nullptr : &*found;
 }
 
 watch_state state_after(watch_news::step what) {
@@ -114,7 +133,7 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
   changes_.clear();
   auto left = with_.records.watching();
   follow_catalog();
-  auto ordered = std::vector<order_step>{};
+  auto ordered = std::vector<std::pair<place_in_line, order_step>>{};
   auto waiting = std::vector<std::pair<place_in_line, std::optional<order_view>>>{};
   for (auto const& each : left) {  // what is ordered elsewhere while it asks is heard of
     inbox_.listen_for(each.id);
@@ -129,11 +148,15 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
     auto const place = place_of(each);
     waiting.emplace_back(place, std::move(now.waiting));
     find_options(place, take_in(std::move(each), {}));
-    if (now.order) {
-      ordered.push_back({*now.order, order_status::reserved});
+    for (auto& order : now.orders) {
+      ordered.emplace_back(place, std::move(order));
     }
   }
-  std::ranges::for_each(ordered, [this](order_step const& each) { hear(each); });
+  for (auto const& [place, order] : ordered) {
+    if (jobs_.contains(place)) {
+      serve(place, order, {.at = with_.time.now(), .what = watch_news::step::ordered});
+    }
+  }
   for (auto const& [place, order] : waiting) {
     find_again(place, order);
   }
@@ -208,10 +231,18 @@ watchman::live_job& watchman::take_in(watch_job job, std::vector<watch_option> o
   departures_.insert(place, options);
   groups_.insert(job);
   places_.insert_or_assign(place.second, place);
+  accounts_[job.account].insert(place);
   to_look_after_.insert(place);
-  return jobs_
-      .insert_or_assign(place, live_job{.what = std::move(job), .options = std::move(options)})
-      .first->second;
+  auto& live =
+      jobs_.insert_or_assign(place, live_job{.what = std::move(job), .options = std::move(options)})
+          .first->second;
+  if (!live.what.progress.party.empty()) {
+    live.rest = live.what.wish;
+    live.rest->passengers = waiting_passengers(live.what);
+  }
+  listen_for_orders(live.what.account);
+  live.reads_at = with_.sales.figures().durable_seq;
+  return live;
 }
 
 void watchman::take_out(place_in_line place) {
@@ -219,7 +250,16 @@ void watchman::take_out(place_in_line place) {
   departures_.erase(place, found->second.options);
   groups_.erase(found->second.what);
   due_.erase({found->second.due, place});
+  auto const account = found->second.what.account;
   jobs_.erase(found);
+  auto& siblings = accounts_.at(account);
+  siblings.erase(place);
+  to_look_after_.insert(siblings.begin(), siblings.end());  // they may have waited for its answer
+  if (siblings.empty()) {
+    accounts_.erase(account);
+    inbox_.ignore(account);
+  }
+  unread_.erase(place);
   places_.erase(place.second);
   inbox_.ignore(place.second);
   to_look_after_.erase(place);
@@ -227,8 +267,10 @@ void watchman::take_out(place_in_line place) {
 }
 
 void watchman::end(place_in_line place, watch_news why, std::optional<order_id> order) {
-  auto const is_served =
-      why.what == watch_news::step::ordered || why.what == watch_news::step::told;
+  auto const is_served = why.what == watch_news::step::ordered ||
+                         why.what == watch_news::step::told ||
+                         why.why == row_of(refusal_code::watched_passengers_ticketed).wire_code;
+  auto const account = jobs_.at(place).what.account;
   auto const others = groups_.others_of(jobs_.at(place).what);
   auto const now = why.at;
   auto waits = leave_waitlist(jobs_.at(place), why, order);
@@ -239,8 +281,10 @@ void watchman::end(place_in_line place, watch_news why, std::optional<order_id> 
                       .order = order,
                       .news = std::move(why),
                       .waits = waits});
-  if (!is_served) {  // they may have waited for what comes of it
-    to_look_after_.insert(others.begin(), others.end());
+  if (!is_served) {
+    if (!others.empty()) {  // its place on the waitlist is no longer theirs
+      reread_orders(account, with_.sales.figures().durable_seq);
+    }
     return;
   }
   for (auto const& each : others) {
@@ -280,7 +324,9 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
   if (std::cmp_greater_equal(his, kJobsPerAccountMax)) {
     return refuse(refusal_code::too_many_waiting);
   }
-  if (auto const others = groups_.others_of(job); !others.empty()) {
+  auto others = groups_.others_of(job);
+  std::erase_if(others, [this](auto const& each) { return jobs_.at(each).what.order.has_value(); });
+  if (!others.empty()) {
     job.wish.asks_as = asks_as(jobs_.at(others.front()).what);
   }
   with_.records.add(job);
@@ -336,9 +382,9 @@ std::size_t watchman::watching() const {
   return jobs_.size();
 }
 
-void watchman::on_durable(std::uint64_t, shared_records const& records) {
+void watchman::on_durable(std::uint64_t seq, shared_records const& records) {
   if (inbox_.is_listening() && !records->empty()) {  // a sale without jobs pays nothing for them
-    inbox_.put(*records);
+    inbox_.put(seq, *records);
     wake_();
   }
 }
@@ -348,6 +394,7 @@ milliseconds watchman::work() {
   follow_catalog();
   take_answers();
   retry_blocked();
+  to_look_after_.merge(std::exchange(unread_, {}));
   departures_.add_changed(with_.sales.seats(), to_look_after_);
   auto const now = with_.time.now();
   while (!due_.empty() && due_.begin()->first <= now) {
@@ -361,13 +408,13 @@ milliseconds watchman::work() {
       look_after(place, found->second);
     }
   }
-  try {
-    write_changes();
-  } catch (sql::error const& e) {
-    report_failure("storing watch jobs", e);
-    return kShortRest;  // what is known is written later
+  if (!try_write_changes()) {
+    return kShortRest;
   }
   ask_to_join();
+  if (!unread_.empty()) {
+    return kReadAgain;
+  }
   return due_.empty()
              ? kSleepMax
              : std::clamp(due_.begin()->first - with_.time.now(), milliseconds{0}, kSleepMax);
@@ -388,43 +435,75 @@ void watchman::retry_blocked() {
 }
 
 void watchman::look_after(place_in_line place, live_job& job) {
-  auto const now = with_.time.now();
-  if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
+  if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what) ||
+      waits_for_a_sibling(job.what)) {
     return;  // what comes of it is looked after
   }
+  if (!has_trains(place, job) || !follow_orders(place, job)) {
+    return;
+  }
+  if (is_party_served(job.what)) {
+    return end_served(place, job);
+  }
+  auto const may_seek = job.rests_until <= with_.time.now() && !job.wish().passengers.empty() &&
+                        !(with_.is_paused && with_.is_paused(job.what.account));
+  if (may_seek && seek(place, job)) {
+    return;
+  }
+  follow_disruptions(job);
+  job.failure ? stop_failed(place, job) : remember_when_due(place, job);
+}
+
+// False: the job has ended, or is about to.
+bool watchman::has_trains(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
   follow_delays(job);
+  find_delayed_trains(job);
   if (job.is_outdated && !job.failure) {
     find_options(place, job);
   }
   if (job.failure) {
-    return stop_failed(place, job);
+    stop_failed(place, job);
+    return false;
   }
   auto const leaves = [&](watch_option const& each) {
     return !each.has_left(catalog_->schedule(), with_.sales.seats(), now);
   };
   if (std::ranges::none_of(job.options, leaves)) {
-    return end(place, {.at = now, .what = watch_news::step::over});
+    end(place, {.at = now, .what = watch_news::step::over});
+    return false;
   }
-  if (job.rests_until <= now && !(with_.is_paused && with_.is_paused(job.what.account))) {
-    auto const find = seat_finder{{rules_.value(), {orders_.channel(), now}}, with_.sales.seats()};
-    if (auto const chance = find(job.what.wish, job.options)) {
-      if (job.what.wish.only_tell) {
-        if (with_.tell &&
-            !with_.tell(catalog_->schedule(), find_of(job.what, job.options[chance->option]))) {
-          job.rests_until = now + kShortRest;
-          return remember_when_due(place, job);
-        }
-        return end(place, news(watch_news::step::told, job.options[chance->option]));
-      }
-      return job.what.wish.dry ? try_out(place, job, *chance) : order(place, job, *chance);
+  return true;
+}
+
+// True: the job has ended, or waits for an answer. A companion's train is tried first.
+bool watchman::seek(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
+  auto const find = seat_finder{{rules_.value(), {orders_.channel(), now}}, with_.sales.seats()};
+  auto const* const companion = companion_of(job.what);
+  auto const chance =
+      (companion != nullptr ? find(job.wish(), job.options, companion->departure) : std::nullopt)
+          .or_else([&] { return find(job.wish(), job.options); });
+  if (!chance) {
+    auto wishes =
+        may_join(job) ? find.to_wait_for(job.wish(), job.options) : std::vector<wish_request>{};
+    if (wishes.empty()) {
+      return false;
     }
-    if (may_join(job)) {
-      if (auto wishes = find.to_wait_for(job.what.wish, job.options); !wishes.empty()) {
-        return join(place, job, std::move(wishes));
-      }
-    }
+    join(place, job, std::move(wishes));
+    return true;
   }
-  remember_when_due(place, job);
+  auto const& option = job.options[chance->option];
+  if (!job.what.wish.only_tell) {
+    job.what.wish.dry ? try_out(place, job, *chance) : order(place, job, *chance);
+    return true;
+  }
+  if (with_.tell && !with_.tell(catalog_->schedule(), find_of(job.what, option))) {
+    job.rests_until = now + kShortRest;
+    return false;
+  }
+  end(place, news(watch_news::step::told, option));
+  return true;
 }
 
 // The message is stored first: a crash in between repeats it, where the other order would lose it.
@@ -466,12 +545,15 @@ sales::order_request watchman::order_for(live_job const& live,
                                          watch_option const& option,
                                          watch_chance const& chance) const {
   auto const& job = live.what;
-  auto const& people = job.wish.passengers;
+  auto const& people = live.wish().passengers;
+  auto const* const companion = companion_of(job, option.first_ride().departure);
   return {
-      .order = order_id_for(job.id, with_.time.now()),
+      // Its orders differ only in their time.
+      .order = order_id_for(job.id, with_.time.now() + milliseconds{order_count(job)}),
       .account = job.account,
       .legs = legs_of(catalog_->schedule(), option, chance, job.wish),
       .passengers = {people.begin(), people.begin() + static_cast<std::ptrdiff_t>(chance.people)},
+      .accompanies = companion != nullptr ? companion->order : std::nullopt,
       .instead_of = waiting_order_of(job),
       .promo = live.promo()};
 }
@@ -479,9 +561,10 @@ sales::order_request watchman::order_for(live_job const& live,
 void watchman::order(place_in_line place, live_job& job, watch_chance const& chance) {
   job.is_asking = true;
   ++asking_;
-  // One key for the job's whole group and no content: whatever the train, it orders once.
+  job.asked_for = job.wish().passengers;
+  // A key without content: whatever the train, it orders once.
   orders_.place(order_for(job, job.options[chance.option], chance),
-                {.name = to_text(asks_as(job.what))}, [this, place, chance](result<reply> told) {
+                {.name = job_order_key(job.what)}, [this, place, chance](result<reply> told) {
                   inbox_.put({.job = place, .to = chance, .told = std::move(told)});
                   wake_();
                 });
@@ -505,7 +588,7 @@ void watchman::try_out(place_in_line place, live_job& job, watch_chance const& c
 void watchman::hear(order_step const& step) {
   if (step.status == order_status::reserved) {
     if (auto const found = places_.find(watch_id{step.order.low}); found != places_.end()) {
-      end(found->second, {.at = with_.time.now(), .what = watch_news::step::ordered}, step.order);
+      serve(found->second, step, {.at = with_.time.now(), .what = watch_news::step::ordered});
     }
   } else if (auto const waits = places_.find(watch_id{~step.order.low}); waits != places_.end()) {
     hear_waiting(waits->second, jobs_.at(waits->second), step);
@@ -516,6 +599,9 @@ void watchman::take_answers() {
   auto told = inbox_.take();
   asking_ -= told.answers.size();
   has_settled_order_ = has_settled_order_ || told.has_settled_order;
+  for (auto const& [account, seq] : told.accounts) {
+    reread_orders(account, seq);
+  }
   for (auto const& each : told.answers) {
     auto const found = jobs_.find(each.job);
     if (found == jobs_.end()) {
@@ -523,6 +609,11 @@ void watchman::take_answers() {
     }
     auto& job = found->second;
     job.is_asking = false;
+    auto const& siblings = accounts_.at(job.what.account);
+    to_look_after_.insert(siblings.begin(), siblings.end());
+    if (each.told && !each.is_trial) {  // before the journal tells of it
+      reread_orders(job.what.account, each.told->seq);
+    }
     if (!each.told && each.told.error().code == refusal_code::unpaid_order_exists) {
       blocked_.insert(each.job);
     } else {
@@ -531,7 +622,6 @@ void watchman::take_answers() {
     if (each.told) job.skips_promo = false;
     if (each.is_joining && each.told) {
       take_joined(job, each.told->order, !each.told->replayed);
-      look_after_all_of(each.job, job);
     } else if (each.is_trial && each.told) {
       end(each.job, news(watch_news::step::tried, job.options[each.to.option]));
     } else if (each.told) {
@@ -539,10 +629,9 @@ void watchman::take_answers() {
     } else {
       each.is_joining ? take_not_joined(job, each.told.error())
                       : take_refusal(job, each.to, each.told.error());
-      look_after_all_of(each.job, job);
     }
   }
-  // What is left of new orders is another node's. They end jobs, so that nothing else is news of
+  // What is left of new orders is another node's. They come first, so that nothing else is news of
   // these: not what an order on the waitlist made room for.
   std::ranges::stable_partition(
       told.steps, [](order_step const& each) { return each.status == order_status::reserved; });
@@ -557,7 +646,8 @@ void watchman::take_order(place_in_line place,
     // Another node was first, with another job of the group.
     return end(place, {.at = with_.time.now(), .what = watch_news::step::superseded});
   }
-  end(place, news(watch_news::step::ordered, job.options[to.option]), made.order);
+  serve(place, {made.order, made.status, made.tickets},
+        news(watch_news::step::ordered, job.options[to.option]));
 }
 
 // The seats matter more than the discount, and the owner sees the price before paying. After any
@@ -589,6 +679,9 @@ void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const
     return;
   }
   auto& option = job.options[to.option];
+  if (takes_foreign_ticket(job, option, why)) {
+    return;
+  }
   auto const is_whole_party = to.people == job.what.wish.passengers.size();
   if (lasting_scope(why.code, is_whole_party) == refusal_scope::job) {
     job.failure = why.code;
@@ -621,6 +714,17 @@ watch_news watchman::news(watch_news::step what, watch_option const& of, std::st
 void watchman::write_changes() {
   with_.records.write(changes_);
   changes_.clear();
+}
+
+// What is known is written later otherwise.
+bool watchman::try_write_changes() {
+  try {
+    write_changes();
+    return true;
+  } catch (sql::error const& e) {
+    report_failure("storing watch jobs", e);
+    return false;
+  }
 }
 
 }  // namespace chepiao

@@ -36,18 +36,20 @@ struct watch_find {
   std::optional<direct_journey> then = {};  // after a change of train
 };
 
-// A job that was stopped because it cannot succeed.
+// A job that was stopped because it cannot succeed, or that has no usable train for now.
 struct watch_failure {
   account_id account{};
   watch_wish const& wish;
   refusal_id why;
+  bool is_stopped = true;
 };
 
 // Buys for people who wait for a seat. It asks nobody: when something was sold, given back or put
 // on sale it looks at the counts of those departures that somebody watches, and orders at once, for
 // who asked earlier first. (Whoever is on the waitlist is served before, by the engine.)
 //
-// A job orders once. Its order is asked for under a key that is the job's own, whatever train it is
+// A job orders once for each passenger, and not for those who have a ticket (watch_party.h). Its
+// nth order is asked for under a key that is the job's own, whatever train and passengers it is
 // for, so that the engine answers a second time with the first order: after a crash, and for
 // another node with the same jobs. And an order's id says which job it is of (watch_order.h), for
 // when the engine has forgotten the key: whatever another node orders is heard of through the
@@ -74,13 +76,17 @@ class watchman final : public durable_listener {
     std::function<bool(timetable const&, watch_failure const&)> notify_failure = {};
     // True while the account is disabled: its jobs keep their place in line and do nothing.
     std::function<bool(account_id)> is_paused = {};
+    // The account's latest orders as of a journal row; nothing if they cannot be read within the
+    // timeout. Must not throw. Empty: no account has other orders.
+    std::function<std::optional<std::vector<order_view>>(account_id, std::uint64_t, milliseconds)>
+        read_orders = {};
   };
   explicit watchman(parts);
 
   // What may have happened to a job before a sudden end without being written down here.
   struct found_out {
     bool is_account_gone = false;
-    std::optional<order_id> order = {};      // the job's among its account's, by is_order_of()
+    std::vector<order_step> orders = {};     // the job's that got seats, the oldest first
     std::optional<order_view> waiting = {};  // the latest by is_waiting_order_of()
   };
   // Takes up the jobs that were left. After the pipeline has started, and before work(). Until then
@@ -123,6 +129,15 @@ class watchman final : public durable_listener {
     bool skips_promo = false;  // the code has just been refused, so the next request is without it
     std::optional<refusal_id> promo_refused = {};  // the last reason in its news
 
+    std::optional<watch_wish> rest = {};        // for those who are left, unless that is everybody
+    std::vector<passenger_ref> asked_for = {};  // the passengers of its latest request
+    // The account's orders are to be read as of this journal row before it acts.
+    std::optional<std::uint64_t> reads_at = {};
+    std::vector<departure_id> delayed_in = {};  // by delayed_into_limits()
+    instant next_delay_search{};
+    instant next_alert{};
+
+    watch_wish const& wish() const { return rest ? *rest : what.wish; }
     std::optional<promo_claim> promo() const;
   };
 
@@ -139,6 +154,8 @@ class watchman final : public durable_listener {
   void take_answers();
   void retry_blocked();
   void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
+  bool has_trains(place_in_line, live_job&);
+  bool seek(place_in_line, live_job&);
   void take_refusal(live_job&, watch_chance const&, refusal const&);
   bool retries_without_promo(live_job&, refusal const&);
   void stop_failed(place_in_line, live_job&);
@@ -149,7 +166,23 @@ class watchman final : public durable_listener {
   void remember_when_due(place_in_line, live_job&);
   void look_after_all_of(place_in_line, live_job const&);  // its group
 
+  // watchman_party.cc
+  bool waits_for_a_sibling(watch_job const&) const;
+  void reread_orders(account_id, std::uint64_t seq);
+  bool listen_for_orders(account_id);
+  std::optional<std::vector<order_view>> other_orders(live_job const&, std::uint64_t seq);
+  bool follow_orders(place_in_line, live_job&);
+  void set_party(live_job&, std::vector<watched_passenger>);
+  void serve(place_in_line, order_step const&, watch_news);
+  bool takes_foreign_ticket(live_job&, watch_option const&, refusal const&);
+  void end_served(place_in_line, live_job&);
+
+  // watchman_disruptions.cc
+  void follow_disruptions(live_job&);
+  void find_delayed_trains(live_job&) const;
+
   // watchman_waits.cc
+  void withdraw_from_waitlist(live_job&, std::optional<order_id> got);
   std::optional<order_id> waiting_order_of(watch_job const&) const;  // or of its group
   bool may_join(live_job const&) const;
   void join(place_in_line, live_job&, std::vector<wish_request>);
@@ -165,6 +198,7 @@ class watchman final : public durable_listener {
 
   watch_news news(watch_news::step, watch_option const&, std::string why = {}) const;
   void write_changes();
+  bool try_write_changes();
 
   parts with_;
   sales::order_service orders_;
@@ -177,6 +211,8 @@ class watchman final : public durable_listener {
   std::map<place_in_line, live_job> jobs_;
   std::unordered_map<watch_id, place_in_line> places_;  // of all jobs_
   watch_groups groups_;                                 // likewise
+  std::unordered_map<account_id, std::set<place_in_line>> accounts_;  // likewise
+  std::set<place_in_line> unread_;  // their accounts' orders could not be read in this round
   watched_departures departures_;
   std::set<place_in_line> to_look_after_;
   std::set<std::pair<instant, place_in_line>> due_;

@@ -43,7 +43,10 @@ bool watchman::may_join(live_job const& job) const {
 }
 
 void watchman::join(place_in_line place, live_job& job, std::vector<wish_request> wishes) {
-  auto const id = waiting_order_id_for(job.what.id, with_.time.now());
+  auto id = waiting_order_id_for(job.what.id, with_.time.now());
+  if (auto const& last = job.what.waits.last; last && id <= *last) {  // in the same millisecond
+    id = waiting_order_id_for(job.what.id, time_of(*last) + milliseconds{1});
+  }
   job.is_asking = true;
   ++asking_;
   job.what.waits.order = id;
@@ -52,7 +55,7 @@ void watchman::join(place_in_line place, live_job& job, std::vector<wish_request
       place, join_waitlist{.order = id,
                            .account = job.what.account,
                            .wishes = std::move(wishes),
-                           .passengers = job.what.wish.passengers,
+                           .passengers = job.wish().passengers,
                            .until = {.before = catalog_->limits.waitlist.cut_offs.front()},
                            .product = job.what.wish.product,
                            .promo = job.promo()});
@@ -76,6 +79,10 @@ void watchman::ask_to_join() {
 }
 
 void watchman::take_joined(live_job& job, order_view const& made, bool is_news) {
+  if (made.order == job.what.waits.last) {
+    job.what.waits.order.reset();  // it was withdrawn before this answer
+    return write_down(job);
+  }
   job.what.waits.order = made.order;
   job.not_joined.reset();
   if (!is_news || !made.waits_for) {
@@ -139,7 +146,7 @@ void watchman::hear_waiting(place_in_line place, live_job& job, order_step const
     case order_status::ticketed:
     case order_status::refunded:
     case order_status::changed:
-      return end(place, {.at = now, .what = watch_news::step::ordered}, step.order);
+      return serve(place, step, {.at = now, .what = watch_news::step::ordered});
   }
 }
 
@@ -163,7 +170,7 @@ void watchman::find_again(place_in_line place, std::optional<order_view> const& 
         kept && !kept->news.empty() && kept->news.back().what == watch_news::step::joined;
     take_joined(job, *made, !is_known);
   }
-  hear_waiting(place, job, {made->order, made->status});
+  hear_waiting(place, job, {made->order, made->status, made->tickets});
 }
 
 // Nobody gets seats twice: an order that came instead of this one has ended it already, and others
@@ -188,12 +195,23 @@ std::optional<watch_waiting> watchman::leave_waitlist(live_job const& job,
   return out;
 }
 
+// The job goes on, and may join again for those who are left.
+void watchman::withdraw_from_waitlist(live_job& job, std::optional<order_id> got) {
+  auto why = watch_news{.what = watch_news::step::ordered};
+  if (auto const withdrawn = job.what.waits.order) {
+    leave_waitlist(job, why, got);
+    job.what.waits = {.order = {}, .last = withdrawn};
+    job.is_deposit_paid = false;
+  }
+}
+
 void watchman::write_down(live_job const& job, std::optional<watch_news> news) {
   changes_.push_back({.job = job.what.id,
                       .state = watch_state::watching,
-                      .order = {},
+                      .order = job.what.order,
                       .news = std::move(news),
-                      .waits = job.what.waits});
+                      .waits = job.what.waits,
+                      .progress = job.what.progress});
 }
 
 }  // namespace chepiao

@@ -41,6 +41,12 @@ passenger_ref read(wire::Passenger const& in) {
   return out;
 }
 
+std::vector<std::byte> serialized(google::protobuf::MessageLite const& message) {
+  auto bytes = std::vector<std::byte>(message.ByteSizeLong());
+  message.SerializeToArray(bytes.data(), static_cast<int>(bytes.size()));
+  return bytes;
+}
+
 }  // namespace
 
 std::vector<std::byte> bytes_of(watch_wish const& wish) {
@@ -102,9 +108,8 @@ std::vector<std::byte> bytes_of(watch_wish const& wish) {
   out.set_promo_code(wish.promo_code);
   out.set_group(wish.group);
   out.set_asks_as(std::to_underlying(wish.asks_as));
-  auto bytes = std::vector<std::byte>(out.ByteSizeLong());
-  out.SerializeToArray(bytes.data(), static_cast<int>(bytes.size()));
-  return bytes;
+  out.set_arrives_by_minute(static_cast<std::uint32_t>(wish.arrives_by_minute.value_or(-1) + 1));
+  return serialized(out);
 }
 
 watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
@@ -137,6 +142,9 @@ watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
                         .unmatched_services = texts_of(in.unmatched_services()),
                         .product = in.product(),
                         .promo_code = in.promo_code()};
+  if (in.arrives_by_minute() != 0) {
+    out.arrives_by_minute = static_cast<std::int32_t>(in.arrives_by_minute() - 1);
+  }
   for (auto const day : in.days()) {
     out.days.push_back({day});
   }
@@ -148,6 +156,43 @@ watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
   }
   for (auto const& trip : in.trips()) {
     out.trips.push_back({.first = read(trip.first()), .then = read(trip.then())});
+  }
+  return out;
+}
+
+std::vector<std::byte> bytes_of(watch_progress const& progress) {
+  auto out = watch::v1::WatchProgress{};
+  for (auto const& who : progress.party) {
+    auto& added = *out.add_party();
+    added.set_status(std::to_underlying(who.has));
+    if (who.order) added.set_order(to_text(*who.order));
+    if (who.departure) added.set_departure(to_text(*who.departure));
+  }
+  for (auto const& train : progress.trains) {
+    auto& added = *out.add_trains();
+    added.set_departure(to_text(train.departure));
+    added.set_delay_minutes(train.delay_minutes);
+    added.set_cancelled(train.is_cancelled);
+  }
+  out.set_alert(progress.alert);
+  return serialized(out);
+}
+
+watch_progress progress_of_bytes(std::span<std::byte const> bytes) {
+  auto in = watch::v1::WatchProgress{};
+  if (!in.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
+    throw corrupt_bytes{"a watch job's progress"};
+  }
+  auto out = watch_progress{.alert = in.alert()};
+  for (auto const& who : in.party()) {
+    out.party.push_back({.has = static_cast<watched_passenger::status>(who.status()),
+                         .order = parse_order_id(who.order()),
+                         .departure = parse_departure_id(who.departure())});
+  }
+  for (auto const& train : in.trains()) {
+    if (auto const id = parse_departure_id(train.departure())) {
+      out.trains.push_back({*id, train.delay_minutes(), train.cancelled()});
+    }
   }
   return out;
 }

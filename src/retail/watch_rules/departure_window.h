@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -13,12 +14,19 @@ namespace chepiao {
 struct departure_window {
   int from = 0;
   int until = 24 * 60;
+  // The latest arrival, by the clock of the destination. On the following day unless it is after
+  // `from`.
+  std::optional<int> arrives_by = {};
 
   bool crosses_midnight() const { return until < from; }
   // The calendar days on which the window is open, each once, in the order of the dates.
   std::vector<service_day> boarding_days(std::span<service_day const> dates) const;
-  // `day` is one of boarding_days(dates).
+  // `day` is one of boarding_days(dates). Minutes count from its start, and a delay may carry them
+  // past its end. A window that reaches an end of the day is open on that side.
   bool contains(std::span<service_day const> dates, service_day day, int minute) const;
+  // For a departure that the window contains.
+  bool arrives_in_time(int leaves, int arrives) const;
+  bool has_limits() const;
 };
 
 }  // namespace chepiao

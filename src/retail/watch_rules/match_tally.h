@@ -16,6 +16,7 @@ enum class watch_criterion : std::uint8_t {
   trains,
   excluded_trains,
   window,
+  arrival,
   duration,
   classes,
   price,

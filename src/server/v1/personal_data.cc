@@ -130,7 +130,7 @@ result<with_headers<contract::PersonalData>> export_personal_data(request_contex
     out.invoices.emplace_back(ubl_of(invoice));
   }
   for (auto const& job : c.watch.jobs_of(account)) {
-    out.watch_jobs.push_back(watch_job_json(c.schedule, job));
+    out.watch_jobs.push_back(watch_job_json(c.schedule, c.accounts, job));
   }
   out.holdings = TRY(holdings_of(c, account));
   return with_headers<contract::PersonalData>{

@@ -94,6 +94,7 @@ api_result<watch_wish> watch_criteria_of(timetable const& schedule,
   out.begins = body.begins_at ? body.begins_at->at : instant{};
   out.leaves_from_minute = TRY(watch_minute(body.leaves_from.value_or("00:00"), "leaves_from"));
   out.leaves_until_minute = TRY(watch_minute(body.leaves_until.value_or("24:00"), "leaves_until"));
+  if (body.arrives_by) out.arrives_by_minute = TRY(watch_minute(*body.arrives_by, "arrives_by"));
   out.minutes_max = body.duration_max_minutes.value_or(0).as<std::int32_t>();
   out.price_max = minor_units{std::int64_t{body.price_max.value_or(0)}};
   return out;
@@ -137,7 +138,8 @@ api_result<new_watch_job> start_watch_job(request_context const& c,
     c.watch.forget(c.caller);
     return refuse(refusal_code::unauthenticated);
   }
-  return new_watch_job{watch_job_json(c.schedule, job), {{"Location", "/api/v1/watch-jobs"}}};
+  return new_watch_job{watch_job_json(c.schedule, c.accounts, job),
+                       {{"Location", "/api/v1/watch-jobs"}}};
 }
 
 async_result<new_watch_job> add_watch_job(request_context const& c,
@@ -179,9 +181,12 @@ result<contract::WatchJobs> list_watch_jobs(request_context const& c) {
     return order ? std::optional<contract::text>{status_name(order->status)} : std::nullopt;
   };
   return contract::WatchJobs{contract::list_of(jobs, [&](watch_job const& job) {
-    auto out = watch_job_json(c.schedule, job);
+    auto out = watch_job_json(c.schedule, c.accounts, job);
     out.order_status = status_of(job.order);
     out.waitlist_order_status = status_of(job.waits.order);
+    for (auto i = std::size_t{0}; out.party && i < job.progress.party.size(); ++i) {
+      out.party->at(i).order_status = status_of(job.progress.party[i].order);
+    }
     return out;
   })};
 }

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/place_index.h"
+#include "retail/watch/watch_party.h"
 #include "server/common/all_refusals.h"
 
 namespace chepiao::api::v1 {
@@ -57,6 +58,47 @@ std::string_view word_for(watch_news::step what) {
   std::unreachable();
 }
 
+std::string_view word_for(watched_passenger::status has) {
+  switch (has) {
+    case watched_passenger::status::waiting:
+      return "WAITING";
+    case watched_passenger::status::ordered:
+      return "ORDERED";
+    case watched_passenger::status::pending:
+      return "PENDING";
+    case watched_passenger::status::ticketed:
+      return "TICKETED";
+  }
+  std::unreachable();
+}
+
+std::vector<contract::WatchedPassenger> watch_party_json(identity const& accounts,
+                                                         watch_job const& job) {
+  auto out = std::vector<contract::WatchedPassenger>{};
+  for (auto const& who : party_of(job)) {
+    auto const known = accounts.find(job.wish.passengers[out.size()].passenger);
+    out.push_back({.name = known ? known->name : std::string{},
+                   .status = word_for(who.has),
+                   .order_id = contract::unless_empty(who.order ? to_text(*who.order) : "")});
+  }
+  return out;
+}
+
+std::vector<contract::WatchedDisruption> watch_disruptions_json(timetable const& schedule,
+                                                                watch_job const& job) {
+  auto out = std::vector<contract::WatchedDisruption>{};
+  for (auto const& train : job.progress.trains) {
+    auto const* const run = schedule.find(train.departure.service);
+    if (run != nullptr && job.state == watch_state::watching) {
+      out.push_back({.service = run->numbers.front(),
+                     .date = train.departure.day,
+                     .cancelled = train.is_cancelled,
+                     .delay_minutes = train.delay_minutes});
+    }
+  }
+  return out;
+}
+
 // By the operator's clock.
 contract::timestamp watch_time(timetable const& schedule, instant at) {
   return {at, schedule.utc_offset(station_id{}, at)};
@@ -103,6 +145,8 @@ contract::WatchJobWish watch_criteria_json(timetable const& schedule, watch_wish
                                                 : std::optional{watch_time(schedule, wish.begins)},
           .leaves_from = time_of_day(wish.leaves_from_minute),
           .leaves_until = time_of_day(wish.leaves_until_minute),
+          .arrives_by =
+              contract::unless_empty(wish.arrives_by_minute.transform(time_of_day).value_or("")),
           .duration_max_minutes = wish.minutes_max,
           .price_max = count(wish.price_max),
           .passengers = wish.passengers.size(),
@@ -134,13 +178,19 @@ contract::WatchJobNewsItem watch_event_json(timetable const& schedule, watch_new
 
 }  // namespace
 
-contract::WatchJob watch_job_json(timetable const& schedule, watch_job const& job) {
+contract::WatchJob watch_job_json(timetable const& schedule,
+                                  identity const& accounts,
+                                  watch_job const& job) {
+  auto const disruptions = watch_disruptions_json(schedule, job);
   auto const id_text = [](order_id id) { return to_text(id); };
   auto const event_json = [&](watch_news const& each) { return watch_event_json(schedule, each); };
   return {.watch_id = to_text(job.id),
           .status = word_for(job.state),
           .created_at = watch_time(schedule, job.created_at),
           .order_id = job.order.transform(id_text),
+          .party = contract::only_if(!job.order || !job.progress.party.empty(),
+                                     watch_party_json(accounts, job)),
+          .disruptions = contract::only_if(!disruptions.empty(), disruptions),
           .waitlist_order_id = job.waits.order.transform(id_text),
           .unmatched_services = contract::list_of(job.wish.unmatched_services),
           .wish = watch_criteria_json(schedule, job.wish),

@@ -20,6 +20,8 @@
 namespace chepiao::app {
 namespace {
 
+constexpr auto kWatchOrdersMax = std::size_t{100};
+
 buyer_lookup buyers_with_voucher_codes(identity const& accounts) {
   auto out = buyer_lookup_in(accounts);
   out.voucher_code = [&accounts](voucher_id id) {
@@ -46,12 +48,13 @@ watch_module::watch_module(module_environment const& env,
                      },
                  .notify_failure =
                      [this](timetable const& schedule, watch_failure const& failure) {
-                       return notify(schedule, failure, outbound::letter_kind::watch_stopped);
+                       return notify(schedule, failure, letter_kind_of(failure));
                      },
                  .is_paused =
                      [&accounts](account_id account) {
                        return accounts.customers().is_disabled(account);
-                     }}},
+                     },
+                 .read_orders = std::bind_front(&watch_module::read_orders, this)}},
       env_{env},
       sales_{sales},
       read_model_{read_model},
@@ -96,16 +99,36 @@ void watch_module::resume_jobs() {
 }
 
 watchman::found_out watch_module::recover(account_id account, watch_id job) {
-  constexpr auto kOrdersMax = std::size_t{100};
   auto out = watchman::found_out{.is_account_gone = !accounts_.username_of(account)};
-  for (auto const& each : read_model_.orders->orders_of(account, "", kOrdersMax).orders) {
-    if (is_order_of(each.order, job)) {
-      out.order = each.order;
-    } else if (!out.waiting && is_waiting_order_of(each.order, job)) {
+  for (auto const& each : read_model_.orders->orders_of(account, "", kWatchOrdersMax).orders) {
+    auto const has_waited = is_waiting_order_of(each.order, job);
+    if (is_order_of(each.order, job) || (has_waited && was_ticketed(each.status))) {
+      out.orders.insert(out.orders.begin(), {each.order, each.status, each.tickets});
+    }
+    if (has_waited && !out.waiting) {
       out.waiting = view_of(each);  // the newest comes first
     }
   }
   return out;
+}
+
+std::optional<std::vector<order_view>> watch_module::read_orders(account_id account,
+                                                                 std::uint64_t seq,
+                                                                 milliseconds timeout) {
+  if (read_model_.projection.applied_seq() < seq &&
+      !read_model_.projection.wait_for(seq, timeout)) {
+    return std::nullopt;
+  }
+  try {
+    auto out = std::vector<order_view>{};
+    for (auto& each : read_model_.orders->orders_of(account, "", kWatchOrdersMax).orders) {
+      out.push_back(view_of(std::move(each)));
+    }
+    return out;
+  } catch (std::exception const& e) {
+    report_failure("reading the orders of a watch job's account", e);
+    return std::nullopt;
+  }
 }
 
 // True once every message is durable in the outbox.

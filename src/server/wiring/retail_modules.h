@@ -38,6 +38,7 @@ class watch_module final : public server_module {
   void resume_jobs();
   milliseconds work();
   watchman::found_out recover(account_id, watch_id);
+  std::optional<std::vector<order_view>> read_orders(account_id, std::uint64_t seq, milliseconds);
   template <typename News>
   bool notify(timetable const&, News const&, outbound::letter_kind);
 

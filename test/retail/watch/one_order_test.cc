@@ -12,7 +12,7 @@
 #include "test/retail/watch/watch_nodes.h"
 #include "test/support/seeded_rng.h"
 
-// A job gets one order, whatever happens: programs die at any moment, requests and notes are lost,
+// Each passenger gets one order, whatever happens: programs die, requests and notes are lost,
 // two nodes have the same jobs, and the engine forgets keys. Everything follows from the seed.
 
 namespace chepiao::test {
@@ -76,6 +76,7 @@ struct tally {
   std::uint64_t waited = 0;          // orders on the waitlist
   std::uint64_t granted = 0;         // that got their seats there
   std::uint64_t instead = 0;         // that made room for an order
+  std::uint64_t partial = 0;         // passengers who were ordered for apart from their party
 };
 
 class eventful_run {
@@ -89,22 +90,9 @@ class eventful_run {
     come_to_rest();
   }
   void check() {
-    auto const made = sale_.orders();
-    auto const granted = sale_.granted();
     for (auto const& job : jobs_) {
-      auto own = std::vector<order_id>{};
-      auto const add = [&](auto const& each) {
-        if (each.tickets.at(0).passenger == job.wish.passengers.at(0).passenger) {
-          own.push_back(each.order);
-        }
-      };
-      std::ranges::for_each(made, add);
-      std::ranges::for_each(granted, add);
-      ASSERT_EQ(own.size(), 1U) << "orders of job " << to_text(job.id);
-      for (auto n = std::size_t{0}; n < watch_nodes::kNodes; ++n) {
-        auto const kept = sale_.node(n).records().find(job.id).value();
-        EXPECT_EQ(kept.state, watch_state::ordered) << "node " << n << " of " << to_text(job.id);
-        EXPECT_EQ(kept.order, own.front()) << "node " << n << " of " << to_text(job.id);
+      for (auto i = std::size_t{0}; i < job.wish.passengers.size(); ++i) {
+        check_passenger(job, i);
       }
     }
     auto log = journal::memory_log{sale_.journal()};
@@ -113,11 +101,31 @@ class eventful_run {
                                 << report.findings.at(0).detail;
     met_.orders += jobs_.size();
     met_.waited += sale_.waiting().size();
-    met_.granted += granted.size();
+    met_.granted += sale_.granted().size();
     met_.instead += sale_.made_instead();
   }
 
  private:
+  void check_passenger(watch_job const& job, std::size_t position) {
+    SCOPED_TRACE("passenger " + std::to_string(position) + " of " + to_text(job.id));
+    auto own = std::vector<order_id>{};
+    auto const add = [&](auto const& each) {
+      auto const who = job.wish.passengers[position].passenger;
+      if (std::ranges::count(each.tickets, who, &held_ticket::passenger) > 0) {
+        own.push_back(each.order);
+        met_.partial += each.tickets.size() < job.wish.passengers.size() ? 1 : 0;
+      }
+    };
+    std::ranges::for_each(sale_.orders(), add);
+    std::ranges::for_each(sale_.granted(), add);
+    ASSERT_EQ(own.size(), 1U);
+    for (auto n = std::size_t{0}; n < watch_nodes::kNodes; ++n) {
+      auto const kept = sale_.node(n).records().find(job.id).value();
+      EXPECT_EQ(kept.state, watch_state::ordered) << "node " << n;
+      EXPECT_EQ(kept.progress.party.at(position).order, own.front()) << "node " << n;
+    }
+  }
+
   bool chance(std::uint64_t one_in) { return dice_.below(one_in) == 0; }
 
   void step() {
@@ -289,6 +297,7 @@ TEST_F(one_order, for_each_job_whatever_happens) {
   EXPECT_GT(met.waited, kSeeds / 10);
   EXPECT_GT(met.granted, kSeeds / 50);
   EXPECT_GT(met.instead, kSeeds / 20);
+  EXPECT_GT(met.partial, kSeeds / 20);
 }
 
 TEST_F(one_order, though_another_node_bought_it_a_day_ago) {

@@ -118,7 +118,7 @@ TEST_F(watch_choices, two_who_travel_together_change_seats_together) {
   pair.fewest = 1;
   pair.passengers = {somebody(3), somebody(4)};
   add(2, pair);
-  ASSERT_TRUE(works_until([&] { return is_ordered(2); }));
+  ASSERT_TRUE(works_until([&] { return job(2).order.has_value(); }));
   EXPECT_EQ(order_of(2).tickets.size(), 2U);
 }
 

@@ -35,12 +35,17 @@ class watch_nodes {
   void start(std::size_t n) {
     told_ = rows();
     // As the program asks its order store.
-    node(n).start(things_, life_->sales, [this, made = orders()](account_id, watch_id job) {
-      auto const own = std::ranges::find_if(
-          made, [job](order_reserved const& each) { return is_order_of(each.order, job); });
-      return watchman::found_out{
-          .order = own != made.end() ? std::optional{own->order} : std::nullopt,
-          .waiting = waiting_order_of(job)};
+    node(n).start(things_, life_->sales, [this, all = events()](account_id, watch_id job) {
+      auto out = watchman::found_out{.waiting = waiting_order_of(job)};
+      for (auto const& happened : all) {
+        auto const step = order_step::in(happened);
+        auto tickets = order_step::tickets_in(happened);
+        if (!tickets.empty() &&
+            (is_order_of(step->order, job) || is_waiting_order_of(step->order, job))) {
+          out.orders.push_back({step->order, step->status, std::move(tickets)});
+        }
+      }
+      return out;
     });
   }
   void start_all() {

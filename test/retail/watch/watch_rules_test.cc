@@ -81,6 +81,26 @@ TEST(departure_window, within_a_day_adds_no_date) {
   EXPECT_FALSE(morning.contains(dates, {10}, 9 * 60 + 1));
 }
 
+TEST(departure_window, judges_times_that_a_delay_carries_past_midnight) {
+  auto const day = service_day{100};
+  auto const dates = std::vector{day};
+  constexpr auto kTenPastMidnight = 24 * 60 + 10;
+  EXPECT_TRUE((departure_window{20 * 60, 23 * 60 + 59}.contains(dates, day, kTenPastMidnight)));
+  EXPECT_FALSE((departure_window{0, 23 * 60}.contains(dates, day, kTenPastMidnight)));
+  EXPECT_TRUE((departure_window{20 * 60, 60}.contains(dates, day, kTenPastMidnight)));
+  EXPECT_FALSE((departure_window{20 * 60, 5}.contains(dates, day, kTenPastMidnight)));
+}
+
+TEST(departure_window, has_its_latest_arrival_after_its_start) {
+  auto const by_six = departure_window{0, 24 * 60, 18 * 60};
+  EXPECT_TRUE(by_six.arrives_in_time(8 * 60, 18 * 60));
+  EXPECT_FALSE(by_six.arrives_in_time(20 * 60, 31 * 60)) << "07:00, but of the next day";
+  auto const overnight = departure_window{20 * 60, 2 * 60, 8 * 60};
+  EXPECT_TRUE(overnight.arrives_in_time(21 * 60, 31 * 60));
+  EXPECT_TRUE(overnight.arrives_in_time(60, 8 * 60));
+  EXPECT_FALSE(overnight.arrives_in_time(60, 9 * 60));
+}
+
 TEST(match_tally, names_the_last_obstacle_and_the_unmatched_trains) {
   auto tally = match_tally{{"g1", "G*", "G99"}, {"G5", "Alpine Express", "the early one"}};
   EXPECT_EQ(tally.obstacle(), watch_criterion::route);

@@ -292,6 +292,7 @@ TEST(watch_records, of_the_release_before_are_read) {
     auto old = sql::connection{folder.path() / "watch.db"};
     old.execute(
         "ALTER TABLE jobs DROP COLUMN waits_order; ALTER TABLE jobs DROP COLUMN waits_last;"
+        "ALTER TABLE jobs DROP COLUMN progress;"
         "ALTER TABLE jobs DROP COLUMN waits_not_before; PRAGMA user_version = 1;"
         "INSERT INTO jobs (id, account, created_at, state, wish) VALUES (1, 2, 3, 0, x'');"
         "DROP TABLE news; CREATE TABLE news (job, at, step, why, departure, place_class);"

@@ -66,25 +66,29 @@ class watched_sale : public testing::Test {
         options);
     records = std::make_unique<watch_records>(folder_.path());
     catalog.emplace(catalog_of(world, quotas));
-    watch = std::make_unique<watchman>(
-        watchman::parts{.catalog = *catalog,
-                        .sales = *sales,
-                        .records = *records,
-                        .time = time,
-                        .tell =
-                            [this](timetable const&, watch_find const& what) {
-                              if (has_post) {
-                                letters.push_back(what);
-                              }
-                              return has_post;
-                            },
-                        .notify_failure =
-                            [this](timetable const&, watch_failure const& what) {
-                              if (has_post) {
-                                failures.push_back(what.why);
-                              }
-                              return has_post;
-                            }});
+    watch = std::make_unique<watchman>(watchman::parts{
+        .catalog = *catalog,
+        .sales = *sales,
+        .records = *records,
+        .time = time,
+        .tell =
+            [this](timetable const&, watch_find const& what) {
+              if (has_post) {
+                letters.push_back(what);
+              }
+              return has_post;
+            },
+        .notify_failure =
+            [this](timetable const&, watch_failure const& what) {
+              if (has_post) {
+                failures.push_back(what.why);
+              }
+              return has_post;
+            },
+        .read_orders =
+            [this](account_id account, std::uint64_t, milliseconds) {
+              return is_store_behind ? std::nullopt : std::optional{orders_of(account)};
+            }});
     watch->on_work([this] { ring(); });
     sales->add_listener(*watch, 0);
     sales->start();
@@ -195,6 +199,18 @@ class watched_sale : public testing::Test {
     return promise.get_future().get().value();
   }
 
+  // Those of `listed` that are the account's.
+  std::vector<order_view> orders_of(account_id account) {
+    auto out = std::vector<order_view>{};
+    for (auto const id : listed) {
+      auto promise = std::promise<result<order_view>>{};
+      sales->find_order(id, account,
+                        [&](result<order_view> r) { promise.set_value(std::move(r)); });
+      if (auto found = promise.get_future().get()) out.push_back(*std::move(found));
+    }
+    return out;
+  }
+
   result<reply> ask(std::uint64_t key, command_body body) {
     auto identity = command_identity{};
     identity.id.value[0] = static_cast<std::byte>(key);
@@ -215,6 +231,8 @@ class watched_sale : public testing::Test {
   std::unique_ptr<watchman> watch;
   std::vector<watch_find> letters;
   std::vector<refusal_id> failures;
+  std::vector<order_id> listed;  // the orders that jobs can read
+  bool is_store_behind = false;
   bool has_post = true;       // else nothing can be written down
   watchman::found_out known;  // of each job, when the watchman starts
 

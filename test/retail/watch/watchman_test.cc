@@ -114,7 +114,7 @@ TEST_F(watched_sale, buys_for_fewer_only_where_it_may) {
   both.fewest = 1;
   both.passengers = {somebody(3), somebody(4)};
   add(2, both);
-  ASSERT_TRUE(works_until([&] { return is_ordered(2); }));
+  ASSERT_TRUE(works_until([&] { return job(2).order.has_value(); }));
   EXPECT_EQ(order_of(2).tickets.size(), 1U);
   EXPECT_EQ(order_of(2).tickets.at(0).passenger, passenger_id{3}) << "the first of them";
 }
@@ -139,7 +139,8 @@ TEST_F(watched_sale, a_job_orders_once_though_its_success_was_not_written_down) 
   ASSERT_TRUE(works_until([&] { return is_ordered(1); }));
   auto const order = job(1).order;
   // What the disk would say had the power gone between the order and the note of it.
-  auto const back = watch_records::change{.job = job(1).id, .state = watch_state::watching};
+  auto const back = watch_records::change{
+      .job = job(1).id, .state = watch_state::watching, .progress = watch_progress{}};
   records->write(std::span{&back, 1});
   close();
   open();
@@ -153,12 +154,12 @@ TEST_F(watched_sale, knows_its_order_when_the_engine_has_forgotten_the_key) {
   ASSERT_TRUE(works_until([&] { return is_ordered(1); }));
   auto const order = *job(1).order;
   EXPECT_TRUE(is_order_of(order, job(1).id));
-  auto const back = watch_records::change{.job = job(1).id, .state = watch_state::watching};
+  auto const back = watch_records::change{
+      .job = job(1).id, .state = watch_state::watching, .progress = watch_progress{}};
   records->write(std::span{&back, 1});
   auto again = watchman{{.catalog = *catalog, .sales = *sales, .records = *records, .time = time}};
-  again.begin([&](account_id, watch_id id) {
-    return watchman::found_out{.order =
-                                   is_order_of(order, id) ? std::optional{order} : std::nullopt};
+  again.begin([&](account_id, watch_id) {
+    return watchman::found_out{.orders = {{order, order_status::reserved, order_of(1).tickets}}};
   });
   EXPECT_EQ(again.watching(), 0U);
   EXPECT_TRUE(is_ordered(1));

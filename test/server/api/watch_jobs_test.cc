@@ -72,6 +72,26 @@ TEST_F(watch_api, a_journey_said_once_is_ordered_and_paid_like_any_other) {
             200);
 }
 
+TEST_F(watch_api, two_jobs_for_one_passenger_make_one_order) {
+  ASSERT_EQ(add(job_body(), "first").status, 201);
+  ASSERT_EQ(add(job_body(), "second").status, 201);
+  auto const until = std::chrono::steady_clock::now() + seconds{10};
+  auto jobs = std::string{};
+  while (!jobs.contains("PENDING") && std::chrono::steady_clock::now() < until) {
+    world.look_around();
+    jobs = client.get("/api/v1/watch-jobs", as(buyer)).body;
+  }
+  EXPECT_TRUE(jobs.contains(R"("status":"PENDING")")) << jobs;
+  EXPECT_EQ(parsed(client.get("/api/v1/orders", as(buyer))).at("orders").as_array().size(), 1U);
+}
+
+TEST_F(watch_api, has_a_latest_arrival) {
+  EXPECT_EQ(refusal_of(job_body(R"(,"arrives_by":"08:01")")), "not_served arrives_by");
+  EXPECT_EQ(refusal_of(job_body(R"(,"arrives_by":"25:00")")), "invalid_field arrives_by");
+  EXPECT_EQ(text_at(add(job_body(R"(,"arrives_by":"23:00")")), "/wish/arrives_by"), "23:00");
+  EXPECT_EQ(text_at(finished(), "/watch_jobs/0/party/0/order_status"), "RESERVED");
+}
+
 TEST_F(watch_api, the_same_request_is_the_same_job) {
   auto const first = add(job_body());
   auto const again = add(job_body());

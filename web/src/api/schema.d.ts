@@ -86,6 +86,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/change_ticket": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change rail tickets
+         * @description Whoever may issue tickets may also change them.
+         */
+        post: operations["changeTicket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/extract_pnr": {
         parameters: {
             query?: never;
@@ -845,10 +865,16 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Grant a user access to an office */
+        /**
+         * Grant a user access to an office
+         * @description An administrator who only has access to the office passes that on, for no longer than it lasts.
+         */
         put: operations["grantOffice"];
         post?: never;
-        /** Revoke a user's access to an office */
+        /**
+         * Revoke a user's access to an office
+         * @description Also from all to whom the user passed it on.
+         */
         delete: operations["takeOffice"];
         options?: never;
         head?: never;
@@ -2414,6 +2440,57 @@ export interface paths {
         };
         /** List corrections of cash counts, latest first */
         get: operations["listCountCorrections"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/account": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get my terms and funds as a reseller */
+        get: operations["getOwnReseller"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/account/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List my sales as a reseller */
+        get: operations["listOwnResellerSales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/account/statement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get my monthly statement as a reseller */
+        get: operations["getOwnStatement"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4723,6 +4800,60 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/resellers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List resellers */
+        get: operations["listResellers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/resellers/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set up a reseller, or change its terms
+         * @description With `password` it creates an agency user; without, the user must exist and must not be staff. The user gets the role `agency_reseller`, whose counter operations reach only their own sales: any other order is refused as `unknown_order`. Their payments are charged to their agency funds, whatever the `tenders`, or refused as `insufficient_balance`.
+         */
+        put: operations["putReseller"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/resellers/{name}/statement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a reseller's monthly statement */
+        get: operations["getResellerStatement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/role-limits": {
         parameters: {
             query?: never;
@@ -5442,6 +5573,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/agency/currency": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the currency of agency money
+         * @description Balances, prices and the fares of tasks are all in this currency, the setting `money.currency`.
+         */
+        get: operations["getAgencyCurrency"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/agency/days": {
         parameters: {
             query?: never;
@@ -5451,6 +5602,48 @@ export interface paths {
         };
         /** List my daily balances */
         get: operations["listDays"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/disruption-callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get my subscription to disruption callbacks */
+        get: operations["getDisruptionCallback"];
+        /**
+         * Subscribe to disruption callbacks
+         * @description From now on each disruption is posted to the address, signed like the key's other callbacks. None is sent while the key is disabled.
+         */
+        put: operations["setDisruptionCallback"];
+        post?: never;
+        /** End my subscription to disruption callbacks */
+        delete: operations["dropDisruptionCallback"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/disruptions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the disruptions of my PNRs
+         * @description Newest first. They are kept for 180 days, whatever the inbox holds.
+         */
+        get: operations["listAgencyDisruptions"];
         put?: never;
         post?: never;
         delete?: never;
@@ -8585,6 +8778,34 @@ export interface components {
             /** @description As asked. */
             username: string;
         };
+        /** @description Each amount is what it adds to the balance, so sales are negative. An amount with fractions of a minor unit has `exponent` 4. */
+        AccountStatement: {
+            closing: components["schemas"]["Money"];
+            commission: components["schemas"]["Money"];
+            /** @description The month is over. */
+            final: boolean;
+            /** @description The latest 1,000, oldest first. */
+            lines: {
+                amount: components["schemas"]["Money"];
+                /** Format: date-time */
+                at: string;
+                /** @enum {string} */
+                item: "sales" | "refunds" | "commission" | "payments" | "other";
+                /** @description A booking's reference, or the remark of a payment. */
+                reference: string;
+            }[];
+            month: string;
+            /** @description The files have earlier lines too. */
+            more: boolean;
+            opening: components["schemas"]["Money"];
+            /** @description Corrections, deductions, and the fees and fares of tasks. */
+            other: components["schemas"]["Money"];
+            /** @description Recharges and top-ups. */
+            payments: components["schemas"]["Money"];
+            refunds: components["schemas"]["Money"];
+            sales: components["schemas"]["Money"];
+            user: string;
+        };
         AgencyAnnouncement: {
             announcement_id: string;
             /** Format: date-time */
@@ -8608,9 +8829,11 @@ export interface components {
             next: string | null;
         };
         AgencyBalance: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             balance: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
+            /** @description Agency money, with four decimals: "12.3400". */
             held: string;
             user: string;
         };
@@ -8633,14 +8856,18 @@ export interface components {
             attempts: number;
             /** Format: date-time */
             created_at: string;
+            disruption_id?: string;
             /** @description Of the newest attempt; 0: there was no answer. */
             last_status: number | null;
             /** @description `tries` reached its limit of 1,000. */
             more?: boolean;
             /** Format: date-time */
             next_at: string | null;
+            /** @description The PNR or booking reference of that disruption. */
+            reference?: string;
             /** @enum {string} */
             state: "waiting" | "delivered" | "given_up" | "stopped";
+            /** @description Identifies the callback. That of a disruption names no task. */
             task_id: string;
             tries: {
                 /** Format: date-time */
@@ -8662,12 +8889,16 @@ export interface components {
             attempts: number;
             /** Format: date-time */
             created_at: string;
+            disruption_id?: string;
             /** @description Of the newest attempt; 0: there was no answer. */
             last_status: number | null;
             /** Format: date-time */
             next_at: string | null;
+            /** @description The PNR or booking reference of that disruption. */
+            reference?: string;
             /** @enum {string} */
             state: "waiting" | "delivered" | "given_up" | "stopped";
+            /** @description Identifies the callback. That of a disruption names no task. */
             task_id: string;
             url: string;
             user: string;
@@ -8742,15 +8973,21 @@ export interface components {
             /** @description With its country code, unless it is a mobile number of mainland China. */
             phone?: string;
         };
+        AgencyCurrency: {
+            /** @description ISO 4217 code. */
+            currency: string;
+            /** @description The decimals of its minor unit. */
+            exponent: number;
+        };
         /** @description A section is null for a caller who may not see the list behind it. */
         AgencyDashboard: {
             /** @description The caller's own; null for a caller who is no member. */
             balance: {
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 balance: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 credit: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 held: string;
                 low: boolean;
             } | null;
@@ -8761,14 +8998,16 @@ export interface components {
                 stopped: number;
                 waiting: number;
             } | null;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @description For staff: active users below their warning threshold. */
             low_balances: {
                 total: number;
                 /** @description The five with the least. */
                 users: {
-                    /** @description CNY, four digits behind the point: "12.3400". */
+                    /** @description Agency money, with four decimals: "12.3400". */
                     balance: string;
-                    /** @description CNY, four digits behind the point: "12.3400". */
+                    /** @description Agency money, with four decimals: "12.3400". */
                     low_balance: string;
                     user: string;
                 }[];
@@ -8826,20 +9065,53 @@ export interface components {
             } | null;
         };
         AgencyDays: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             days: {
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 closing: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 credits: string;
                 /** Format: date */
                 day: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 debits: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 opening: string;
             }[];
             /** @description The list reached its limit of 1,000 days; ask again from the day after the last. */
             more?: boolean;
+        };
+        AgencyDisruption: {
+            /** Format: date-time */
+            at: string;
+            /** @description The body of its callback, without the signature. */
+            details: Record<string, never>;
+            disruption_id: string;
+            pnr: string | null;
+            /** @description The PNR, or else the booking's reference. */
+            reference: string;
+            /** @description There is a later one with this reference. */
+            superseded: boolean;
+            text_en: string;
+            text_zh: string;
+            title_en: string;
+            title_zh: string;
+        };
+        AgencyDisruptionCallback: {
+            /** @description Null: there is no subscription. */
+            key_id: string | null;
+            url: string | null;
+        };
+        AgencyDisruptionCallbackRequest: {
+            /** @description The API key that signs. */
+            key_id: string;
+            url: string;
+        };
+        AgencyDisruptions: {
+            disruptions: components["schemas"]["AgencyDisruption"][];
+            /** @description For `before`, to see older ones; null: there are none. */
+            next: string | null;
         };
         AgencyEndpoint: {
             url: string;
@@ -8857,12 +9129,14 @@ export interface components {
             more?: boolean;
         };
         AgencyEntries: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             entries: components["schemas"]["AgencyEntry"][];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
         };
         AgencyEntry: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             amount: string;
             /** Format: date-time */
             at: string;
@@ -8876,8 +9150,10 @@ export interface components {
             type?: string | null;
         };
         AgencyFunds: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             funds: {
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 amount: string;
                 /** Format: date-time */
                 at: string;
@@ -8894,7 +9170,7 @@ export interface components {
             next: string | null;
         };
         AgencyFundsChange: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             amount: string;
             /** @enum {string} */
             kind: "recharge" | "deduction" | "refund" | "correction";
@@ -8967,11 +9243,11 @@ export interface components {
         AgencyListedPrice: {
             /** @description `on_success`, `always` or `free`. */
             charged: string | null;
-            /** @description CNY, for the next task. Null: there is no price, and such a task is refused. */
+            /** @description For the next task. Null: there is no price, and such a task is refused. */
             fee: string | null;
             tiers: components["schemas"]["AgencyPriceTier"][];
             /** @enum {string} */
-            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
             /** Format: date-time */
             until: string | null;
         };
@@ -8980,7 +9256,7 @@ export interface components {
             offices?: string[];
             /** @description The part that the user belongs to. */
             scope?: string;
-            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
         };
         AgencyMemberContact: {
             /** @description Up to 64 characters. */
@@ -8994,26 +9270,28 @@ export interface components {
         AgencyMemberDetail: {
             /** @description The account cannot sign in. */
             account_disabled: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             balance: string;
             company?: string;
             /** @description The caller may reset the password, and disabling also stops sign-in. */
             controls_account: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             credit: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @description Only for callers with `putMember`. Empty if there is none. */
             email?: string;
             /** @description Present with `email`. */
             email_confirmed?: boolean;
             /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
             granted: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             held: string;
             /** @description Only for callers with `putMember`. Empty if unknown or older than 180 days. */
             last_sign_in_address?: string;
             /** Format: date-time */
             last_sign_in_at: string | null;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             low_balance: string;
             /** @description An administrator created the account with `addMember`. */
             managed: boolean;
@@ -9028,7 +9306,7 @@ export interface components {
             }[];
             offices: string[];
             /** @description The task types that the user may submit now. */
-            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             /** @description E.164. */
             phone?: string;
             /** @description Current roles. Of another user's, only those within the caller's part. */
@@ -9052,7 +9330,7 @@ export interface components {
                 reserved: boolean;
                 terminal_id: string;
             }[];
-            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             user: string;
             /** @description The user is not the caller, and has no role, office or operation beyond the caller's. Needed to disable, delete or reset. */
             within_reach: boolean;
@@ -9068,18 +9346,20 @@ export interface components {
         AgencyMembership: {
             /** @description The account cannot sign in. */
             account_disabled: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             balance: string;
             company?: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             credit: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
             granted: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             held: string;
             /** Format: date-time */
             last_sign_in_at: string | null;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             low_balance: string;
             /** @description An administrator created the account with `addMember`. */
             managed: boolean;
@@ -9087,7 +9367,7 @@ export interface components {
             name?: string;
             offices: string[];
             /** @description The task types that the user may submit now. */
-            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             /** @description E.164. */
             phone?: string;
             /** @description Current roles. Of another user's, only those within the caller's part. */
@@ -9103,7 +9383,7 @@ export interface components {
             since: string;
             /** @enum {string} */
             status: "waiting" | "active" | "disabled";
-            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             user: string;
         };
         AgencyMemberStatus: {
@@ -9111,18 +9391,18 @@ export interface components {
             status: "active" | "disabled";
         };
         AgencyMemberWish: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             credit?: string;
             /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
             granted?: boolean;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             low_balance?: string;
             scope?: string;
             /** @description Of the terminals, where users compete. */
             share?: number;
             /** @enum {string} */
             status?: "waiting" | "active" | "disabled";
-            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
         };
         AgencyMoving: {
             reason: string;
@@ -9132,7 +9412,7 @@ export interface components {
             kinds: {
                 email: boolean;
                 /** @enum {string} */
-                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement" | "alert_terminal_offline" | "alert_task_failed" | "alert_task_uncertain" | "alert_task_done" | "alert_low_balance" | "alert_application";
+                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement" | "disruption" | "alert_terminal_offline" | "alert_task_failed" | "alert_task_uncertain" | "alert_task_done" | "alert_low_balance" | "alert_application";
                 page: boolean;
             }[];
         };
@@ -9152,7 +9432,7 @@ export interface components {
             kinds: {
                 email: boolean;
                 /** @enum {string} */
-                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement";
+                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement" | "disruption";
                 page: boolean;
                 /** @description It always reaches the inbox. */
                 required: boolean;
@@ -9164,12 +9444,16 @@ export interface components {
             notices: {
                 /** Format: date-time */
                 at: string;
-                /** @description How many events an alert stands for. It describes the newest. */
+                /** @description How many events an alert or a disruption stands for. It describes the newest. */
                 count: number;
                 kind: string;
                 notice_id: string;
+                /** @description Of a disruption, unless its `subject` is a booking's reference. */
+                pnr?: string;
                 read: boolean;
                 subject: string;
+                /** @description There is a later disruption of that PNR or booking. */
+                superseded?: boolean;
                 task_id: string | null;
                 terminal_id: string | null;
                 text_en: string;
@@ -9214,9 +9498,16 @@ export interface components {
             offices: components["schemas"]["AgencyOffice"][];
         };
         AgencyOfficeUser: {
+            /**
+             * Format: date-time
+             * @description `until`, or the earlier end of the grant that it was passed on from.
+             */
+            effective_until: string | null;
             holds: boolean;
             /** @description Three capital letters and three digits. */
             office: string;
+            /** @description The administrator who passed it on. It ends, is suspended and is revoked with theirs. */
+            passed_on_by?: string;
             remark: string;
             suspended: boolean;
             /** Format: date-time */
@@ -9295,7 +9586,7 @@ export interface components {
                 /** @description The number of tasks that it runs at a time. */
                 slots: number;
                 terminal_id: string;
-                types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+                types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
                 /** @description Tasks that it has yet to begin. */
                 waiting: number;
             }[];
@@ -9338,6 +9629,8 @@ export interface components {
             user: string;
         };
         AgencyPriceList: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             offices: {
                 office: string;
                 prices: components["schemas"]["AgencyListedPrice"][];
@@ -9348,10 +9641,12 @@ export interface components {
             volume: number;
         };
         AgencyPrices: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             prices: components["schemas"]["AgencyPrice"][];
         };
         AgencyPriceTier: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee: string;
             /** @description Tasks before this one in the month. */
             from: number;
@@ -9365,13 +9660,13 @@ export interface components {
             office?: string;
             scope?: string;
             tiers: {
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 fee: string;
                 /** @description Tasks before this one in the month. */
                 from: number;
             }[];
             /** @enum {string} */
-            type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
             /** Format: date-time */
             until?: string;
             user?: string;
@@ -9385,7 +9680,7 @@ export interface components {
                     [key: string]: unknown;
                 };
                 /** @enum {string} */
-                type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description What was said and no task can ask for. */
                 unused: string[];
             }[];
@@ -9519,12 +9814,12 @@ export interface components {
             value: string;
         };
         AgencySettling: {
-            /** @description Of `done`, needed for issue_ticket: what the tickets did cost, in CNY; 0 when another task has paid for them. What exceeds the held amount is taken from the user's balance or credit. */
+            /** @description Of `done`, needed for issue_ticket: what the tickets did cost, in the agency currency; 0 when another task has paid for them. What exceeds the held amount is taken from the user's balance or credit. */
             fare?: string;
             /** @description Of `done`, needed for book_pnr: the booking that was made. */
             pnr?: string;
             reason: string;
-            /** @description Of `done`, for cancel_passenger and cancel_pnr: what is credited to the user, in CNY. */
+            /** @description Of `done`, for cancel_passenger and cancel_pnr: what is credited to the user, in the agency currency. */
             refund?: string;
             /** @description Of `done`, for issue_ticket: such as `999-1234567890`. They become the result's `tickets`, and set the count. */
             ticket_numbers?: string[];
@@ -9540,15 +9835,17 @@ export interface components {
             text_zh: string;
         };
         AgencyStatistics: {
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @description The list reached its limit of 10,000 rows; ask for a shorter period. */
             more?: boolean;
             /** @description Fees and fares that were returned in the period, grouped like `rows`. One that names no task has only a time and a user. */
             refunds?: {
                 /** Format: date-time */
                 begins?: string;
-                /** @description CNY. */
+                /** @description Agency money. */
                 fare: string;
-                /** @description CNY. */
+                /** @description Agency money. */
                 fee: string;
                 office?: string;
                 outcome?: string;
@@ -9562,9 +9859,9 @@ export interface components {
                 /** Format: date-time */
                 begins?: string;
                 begun: number;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 fare: string;
-                /** @description CNY, four digits behind the point: "12.3400". */
+                /** @description Agency money, with four decimals: "12.3400". */
                 fee: string;
                 office?: string;
                 /** @enum {string} */
@@ -9575,7 +9872,7 @@ export interface components {
                 terminal_id?: string;
                 tickets: number;
                 /** @enum {string} */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 user?: string;
                 waited_ms: number;
                 worked_ms: number;
@@ -9585,15 +9882,17 @@ export interface components {
             attempts: number;
             /** Format: date-time */
             created_at: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** Format: date-time */
             deadline: string | null;
             /** Format: date-time */
             ended_at: string | null;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fare_paid: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee_paid: string;
             office: string | null;
             /** @description Of a task that several terminals do. */
@@ -9617,7 +9916,7 @@ export interface components {
             terminal_name: string | null;
             tickets: number;
             /** @enum {string} */
-            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
             user: string;
         };
         AgencyTaskBatch: {
@@ -9669,6 +9968,8 @@ export interface components {
             } | null;
             /** Format: date-time */
             created_at: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** Format: date-time */
             deadline: string | null;
             /** Format: date-time */
@@ -9676,15 +9977,15 @@ export interface components {
             /** @description The task's ledger entries; null without the permission to list its user's entries. */
             entries: components["schemas"]["AgencyEntry"][] | null;
             error: string;
-            /** @description The amount held for tickets, in CNY. */
+            /** @description The amount held for tickets, in the agency currency. */
             fare_most: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fare_paid: string;
-            /** @description The fare that the terminal reported, in CNY; null if it reported none. */
+            /** @description The fare that the terminal reported, in the agency currency; null if it reported none. */
             fare_reported: string | null;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee_paid: string;
             /** @description Whether the task has a callback that the caller may view. */
             has_callback: boolean;
@@ -9757,7 +10058,7 @@ export interface components {
                 terminal_id: string;
             }[];
             /** @enum {string} */
-            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
             user: string;
         };
         AgencyTaskName: {
@@ -9791,16 +10092,18 @@ export interface components {
             /** @description One of these does it; left out: any. */
             terminals?: string[];
             /** @enum {string} */
-            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
         };
         AgencyTaskQuote: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             balance: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @description Present if nothing is held for the tickets, and staff charge their fare afterwards. */
             fare_charged_later?: boolean;
             /** @description The amount held for tickets. */
             fare_most: string;
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             fee: string;
             /** @description The number of terminals that run it. */
             times: number;
@@ -9836,6 +10139,8 @@ export interface components {
             done: number;
             enrolled: boolean;
             failed: number;
+            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`. */
+            features: string[];
             group: string;
             kind: string;
             memory: number;
@@ -9867,7 +10172,7 @@ export interface components {
             system: string;
             terminal_id: string;
             ticketed: number;
-            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             /** @description The user it is reserved for, if any. */
             user?: string;
             version: string;
@@ -9899,6 +10204,8 @@ export interface components {
             done: number;
             enrolled: boolean;
             failed: number;
+            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`. */
+            features: string[];
             group: string;
             history: components["schemas"]["AgencyTerminalChange"][];
             /** @description Its tasks that are being verified or wait for a person. */
@@ -9941,7 +10248,7 @@ export interface components {
             terminal_id: string;
             ticketed: number;
             ticketed_pnrs: components["schemas"]["AgencyTerminalPnr"][];
-            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             /** @description The user it is reserved for, if any. */
             user?: string;
             version: string;
@@ -10024,14 +10331,16 @@ export interface components {
             /** @description The terminal only polls and reports. A write that it does not report goes to manual review. */
             simple?: boolean;
             slots?: number;
-            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             weight?: number;
         };
         AgencyTopUp: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             amount: string;
             /** Format: date-time */
             created_at: string;
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
             /** @enum {string} */
             method: "alipay" | "wechat_pay" | "stripe" | "sandbox";
             /** Format: date-time */
@@ -10055,11 +10364,13 @@ export interface components {
             } | null;
         };
         AgencyTopUps: {
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description The ISO 4217 code of the amounts. */
+            currency?: string;
+            /** @description Agency money, with four decimals: "12.3400". */
             maximum: string;
             /** @description Empty if the caller cannot top up online. */
             methods: ("alipay" | "wechat_pay" | "stripe" | "sandbox")[];
-            /** @description CNY, four digits behind the point: "12.3400". */
+            /** @description Agency money, with four decimals: "12.3400". */
             minimum: string;
             open: components["schemas"]["AgencyTopUp"][];
         };
@@ -10648,6 +10959,10 @@ export interface components {
             passengers?: components["schemas"]["SignedPassenger"][];
             /** @description From 1 (most urgent) to 5. */
             priority?: number | string;
+            /** @description Trains only: the code of a fare that query_av lists. */
+            product?: string;
+            /** @description Trains only. */
+            promoCode?: string;
             requestId?: string;
             /** @description Flights, in place of from, to, date, airline, flight and cabin. */
             segments?: components["schemas"]["FlightSegment"][];
@@ -10797,7 +11112,7 @@ export interface components {
             url?: string;
         };
         CashDay: {
-            /** @description Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer. */
+            /** @description Fares that agencies' tasks and resellers paid from their funds, less those credited back. The ledger books them as cash, but they pass through no drawer. */
             agency_fares: components["schemas"]["Money"];
             /** @description Whether the day's ledger is closed. */
             closed: boolean;
@@ -11074,6 +11389,54 @@ export interface components {
             /** @description To a train on the ticket's date or earlier; null if not allowed. */
             not_later: components["schemas"]["ChangeFeeRate"] | null;
         };
+        ChangeTicketRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description A class letter (docs/agencies/host-commands.md). */
+            class?: string;
+            /** Format: date */
+            date?: string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Where the new ride starts. */
+            from?: string;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /** @enum {string} */
+            kind?: "rail";
+            /** @description The most to pay for the change, with its fee. The default is 0. */
+            maxFare?: string | number;
+            /** @description The office that does the work. */
+            office?: string;
+            /** @description By name. The default is all. */
+            passengers?: components["schemas"]["SignedPassenger"][];
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            /** @description The code of a fare that query_av lists. */
+            product?: string;
+            requestId?: string;
+            /** @description The place of the old ride among the PNR's live segments, from 1. The default is the one between these stations, or the only one. */
+            segment?: number | string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            to?: string;
+            train?: string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         ChannelReceipt: {
             /** @enum {string} */
             outcome: "taken" | "try_again" | "refused";
@@ -13227,7 +13590,7 @@ export interface components {
              * @enum {string}
              */
             kind?: "rail" | "air";
-            /** @description In CNY. The default is the fare that was reported for the booking. For a flight with neither, or with 0, the fare is not billed here. */
+            /** @description In the agency currency. The default is the fare that was reported for the booking. For a flight with neither, or with 0, the fare is not billed here. */
             maxFare?: string | number;
             /** @description The office that does the work. */
             office?: string;
@@ -13465,7 +13828,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -13692,12 +14055,12 @@ export interface components {
             /** @description The part that the user belongs to; by default the caller's. */
             scope?: string;
             /** @description All eight by default. */
-            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket")[];
             /** @description 3 to 64 letters, digits, `.`, `_` and `-`. */
             username: string;
         };
         NewAgencyTopUp: {
-            /** @description CNY, from 10 to 50000, with at most two decimals: "100.50". */
+            /** @description Within the bounds of `listTopUps`, in whole minor units: "100.50". */
             amount: string;
             /**
              * @description Where the buyer goes on; providers have a code for one and a page for the other.
@@ -14107,6 +14470,8 @@ export interface components {
             wishes: components["schemas"]["NewWish"][];
         };
         NewWatchJob: {
+            /** @description The latest arrival, in the local time of the destination. On the day after each date unless it is later than `leaves_from`. Like the departure window, it applies to expected times. */
+            arrives_by?: string;
             /**
              * Format: date-time
              * @description Do not search before this time.
@@ -14122,7 +14487,7 @@ export interface components {
             dry?: boolean;
             /** @description Of the journey. */
             duration_max_minutes?: number;
-            /** @description If there are not enough seats for everyone, book for at least this many passengers, in the order given. Default: all. */
+            /** @description If there are not enough seats for everyone, book for at least this many passengers, in the order given, and go on for the others. Default: all who have no ticket. */
             fewest?: number;
             /** @description A group name. Once one job in the group has ordered or notified, the others stop. */
             group?: string;
@@ -15002,11 +15367,13 @@ export interface components {
         };
         /** @description RFC 9457 problem details. */
         Problem: {
+            /** @description With `insufficient_balance` of a reseller: its balance and unused credit. */
+            available?: components["schemas"]["Money"];
             /**
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -15017,6 +15384,8 @@ export interface components {
             /** @description The offending input, e.g. passengers[1].name. */
             field?: string;
             impact?: components["schemas"]["CatalogImpact"];
+            /** @description And what it lacks for this sale. */
+            missing?: components["schemas"]["Money"];
             /** @description With `catalog_invalid`. */
             problems?: components["schemas"]["CatalogProblem"][];
             /** @description With `payment_provider_failed`: `provider_unavailable`, `provider_refused`, `amount_too_small` or `amount_too_large`. Only the first is worth a retry. With `feed_unusable`: the importer's code. With `connection_invalid` and `connection_test_failed`: the cause, in the service's words. */
@@ -15243,7 +15612,7 @@ export interface components {
              * @enum {string}
              */
             kind?: "rail" | "air";
-            /** @description The highest fare to show, in CNY for one seat. */
+            /** @description The highest fare to show, in the agency currency for one seat. */
             maxFare?: string | number;
             /** @description The office that does the work. */
             office?: string;
@@ -15594,7 +15963,7 @@ export interface components {
         ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax" | "products" | "vouchers" | "tenders" | "staff";
         ReportResultRequest: {
             error_message?: string | null;
-            /** @description A decimal amount in CNY. */
+            /** @description A decimal amount in the agency currency. */
             fare?: string | null;
             /** @description Without it the report is late, unless the terminal is simple. */
             leaseId?: string | null;
@@ -15655,6 +16024,56 @@ export interface components {
             /** @description False if no mail server is set up. */
             can_send: boolean;
             schedules: components["schemas"]["ReportSchedule"][];
+        };
+        Reseller: {
+            active: boolean;
+            /** @description The sum of the two. */
+            available: components["schemas"]["Money"];
+            /** @description Negative while it owes money. */
+            balance: components["schemas"]["Money"];
+            /** @description In hundredths of a percent: 750 is 7.5 %. */
+            commission_rate: number;
+            company: string;
+            credit_limit: components["schemas"]["Money"];
+            user: string;
+        };
+        Resellers: {
+            resellers: components["schemas"]["Reseller"][];
+        };
+        ResellerSale: {
+            booking_id: string;
+            /** @description On `paid`. */
+            commission: components["schemas"]["Money"];
+            /** @description In hundredths of a percent: 750 is 7.5 %. */
+            commission_rate: number;
+            /** @description The operator has moved or refunded it, or offers a free refund or change. */
+            disrupted: boolean;
+            /** @description Its current order. Names are masked. */
+            order: components["schemas"]["Order"];
+            /** @description What the reseller was charged for it, less refunds. */
+            paid: components["schemas"]["Money"];
+            reference: string;
+            /** Format: date-time */
+            sold_at: string;
+        };
+        ResellerSales: {
+            next_cursor: string | null;
+            sales: components["schemas"]["ResellerSale"][];
+        };
+        ResellerTerms: {
+            /** @description Whether it may sell; by default true. It can always refund. */
+            active?: boolean;
+            /** @description In hundredths of a percent: 750 is 7.5 %. */
+            commission_rate: number;
+            /** @description Stands on the statements. */
+            company?: string;
+            /**
+             * Format: int64
+             * @description In minor units; 0: prepaid only.
+             */
+            credit_limit: number;
+            /** @description Of a new user. */
+            password?: string;
         };
         RestockRun: {
             /** @description The name of other coaches, one of `formations`. */
@@ -16222,6 +16641,8 @@ export interface components {
              * @description Flights only.
              */
             birthday?: string;
+            /** @description To book a train: codes of extras. Repeat a code for more than one. */
+            extras?: string[];
             /** @description Flights only. */
             gender?: string;
             /**
@@ -16240,7 +16661,7 @@ export interface components {
             phone?: string;
             /** @description Flights only: 13 digits, such as 999-1234567890. */
             ticketNo?: string;
-            /** @description Flights only: ADT (the default), CHD or INF. */
+            /** @description ADT, CHD or INF (on a lap). To book a train, also a code of the operator's passenger types. */
             type?: string;
         };
         SignedRequest: {
@@ -16430,7 +16851,7 @@ export interface components {
         } | unknown | unknown;
         /** @description A way to pay staff. */
         Tender: {
-            /** @description `cash`, `card` or one of the operator's. */
+            /** @description `cash`, `card` or one of the operator's. A refund can also go to `agency.funds`. */
             code: string;
             name: string;
             name_en: string;
@@ -16799,15 +17220,40 @@ export interface components {
             /** @description More than 100 accounts are flagged. */
             more?: boolean;
         };
+        WatchedDisruption: {
+            cancelled: boolean;
+            /**
+             * Format: date
+             * @description Of the train's first stop.
+             */
+            date: string;
+            /** @description The greater of the delays at the job's two stations. */
+            delay_minutes: number;
+            service: string;
+        };
         WatchedExtra: {
             code: string;
             /** @description Position in the job's passengers. */
             passenger: number;
             quantity: number;
         };
+        WatchedPassenger: {
+            name: string;
+            /** @description Absent while WAITING, and for a ticket that another account bought. */
+            order_id?: string;
+            /** @description The present status of `order_id`. Only in the list of jobs. */
+            order_status?: components["schemas"]["OrderStatus"];
+            /**
+             * @description WAITING: has nothing. ORDERED: by this job, which orders once for each passenger. PENDING: has an unpaid hold or a waitlist place in another order; if that lapses, the job looks again. TICKETED: by another order.
+             * @enum {string}
+             */
+            status: "WAITING" | "ORDERED" | "PENDING" | "TICKETED";
+        };
         WatchJob: {
             /** Format: date-time */
             created_at: string;
+            /** @description Up to ten of its trains that are cancelled or at least five minutes late. Only while it is WATCHING, and absent without any. */
+            disruptions?: components["schemas"]["WatchedDisruption"][];
             /** @description The latest, the newest last. */
             news: {
                 /** Format: date-time */
@@ -16821,18 +17267,21 @@ export interface components {
                  * @enum {string}
                  */
                 what: "begun" | "refused" | "ordered" | "told" | "stopped" | "over" | "superseded" | "joined" | "waited" | "left_waiting" | "tried";
-                /** @description Why an order was refused, or why the server stopped the job. */
+                /** @description Why an order was refused or no train will do, or why the server stopped the job. */
                 why: {
                     code: string;
                     en: string;
                     zh: string;
                 } | null;
             }[];
+            /** @description Its latest order. `party` has all of them. */
             order_id: string | null;
             /** @description The present status of `order_id`. Only in the list of jobs. */
             order_status?: components["schemas"]["OrderStatus"];
+            /** @description In the order of the request. Absent for a job that an earlier release has ordered for. */
+            party?: components["schemas"]["WatchedPassenger"][];
             /**
-             * @description ORDERED: once, and never again; to be paid like any order.
+             * @description ORDERED: for everybody who had no ticket; to be paid like any order. After a partial order the job is still WATCHING.
              * @enum {string}
              */
             status: "WATCHING" | "ORDERED" | "TOLD" | "STOPPED" | "OVER";
@@ -16844,6 +17293,8 @@ export interface components {
             waitlist_order_status?: components["schemas"]["OrderStatus"];
             watch_id: string;
             wish: {
+                /** @description Absent without a limit. */
+                arrives_by?: string;
                 /** Format: date-time */
                 begins_at: string | null;
                 changes: boolean;
@@ -17242,6 +17693,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CancelPnrRequest"];
+            };
+        };
+        responses: {
+            /** @description Done, where `code` is 0. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedAnswer"];
+                };
+            };
+            /** @description Refused: `code` says why. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignedAnswer"];
+                };
+            };
+        };
+    };
+    changeTicket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangeTicketRequest"];
             };
         };
         responses: {
@@ -17710,6 +18194,8 @@ export interface operations {
     listMemberCallbacks: {
         parameters: {
             query?: {
+                /** @description Which callbacks to list; by default those of tasks. */
+                about?: "tasks" | "disruptions";
                 /** @description The `next` of the page before. */
                 before?: string;
                 /** @description The maximum number of results. */
@@ -17927,7 +18413,7 @@ export interface operations {
                 /** @description Of `tasks` and `figures`: only those. */
                 terminal?: string;
                 /** @description Of `tasks` and `figures`: only those. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Likewise the last day, which belongs to it; or a time: before. */
                 until?: string;
                 /** @description Of one user only; needed for `statement` and `reconciliation`. */
@@ -17937,7 +18423,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description `statement` (each change of an account, with its balance), `reconciliation` (what each request cost, by which entries), `funds`, `tasks` or `figures`. */
+                /** @description `statement` (each change of an account, with its balance), `reconciliation` (what each request cost, and refunds), `funds`, `tasks` or `figures`. */
                 name: string;
             };
             cookie?: never;
@@ -18486,7 +18972,7 @@ export interface operations {
                 /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
                 terminal?: string;
                 /** @description Only entries of tasks of this type. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
             };
@@ -19204,7 +19690,7 @@ export interface operations {
                 /** @description Only what this terminal did (a terminal_id). */
                 terminal?: string;
                 /** @description Only tasks of this type. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
                 /** @description Of one user only. */
@@ -19354,7 +19840,7 @@ export interface operations {
                 /** @description A terminal_id. */
                 terminal?: string;
                 /** @description Only those that match. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
                 /** @description Of one user only. */
@@ -22722,6 +23208,94 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOwnReseller: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The caller. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reseller"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listOwnResellerSales: {
+        parameters: {
+            query?: {
+                /** @description `next_cursor` of the previous page. */
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Bookings, newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ResellerSales"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOwnStatement: {
+        parameters: {
+            query?: {
+                /** @description For a file. */
+                format?: "csv" | "xlsx" | "pdf";
+                /** @description Language of the file. */
+                lang?: "zh" | "en";
+                /** @description Such as `2026-12`; by default this month. */
+                month?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The statement. That of a month that is over never changes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountStatement"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -27190,6 +27764,105 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listResellers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description By username. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Resellers"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putReseller: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResellerTerms"];
+            };
+        };
+        responses: {
+            /** @description The reseller. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reseller"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getResellerStatement: {
+        parameters: {
+            query?: {
+                /** @description For a file. */
+                format?: "csv" | "xlsx" | "pdf";
+                /** @description Language of the file. */
+                lang?: "zh" | "en";
+                /** @description Such as `2026-12`; by default this month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The statement. That of a month that is over never changes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountStatement"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listRoleLimits: {
         parameters: {
             query?: never;
@@ -28387,6 +29060,8 @@ export interface operations {
     listCallbacks: {
         parameters: {
             query?: {
+                /** @description Which callbacks to list; by default those of tasks. */
+                about?: "tasks" | "disruptions";
                 /** @description The `next` of the page before. */
                 before?: string;
                 /** @description The maximum number of results. */
@@ -28513,6 +29188,31 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getAgencyCurrency: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyCurrency"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listDays: {
         parameters: {
             query: {
@@ -28534,6 +29234,118 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AgencyDays"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDisruptionCallback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyDisruptionCallback"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setDisruptionCallback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyDisruptionCallbackRequest"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyDisruptionCallback"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    dropDisruptionCallback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAgencyDisruptions: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the page before. */
+                before?: string;
+                /** @description The maximum number of results. */
+                limit?: number;
+                /** @description Only those of this PNR or booking reference. */
+                reference?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyDisruptions"];
                 };
             };
             401: components["responses"]["Unauthenticated"];
@@ -28611,7 +29423,7 @@ export interface operations {
                 /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
                 terminal?: string;
                 /** @description Only entries of tasks of this type. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
             };
@@ -28695,7 +29507,7 @@ export interface operations {
                 /** @description Of `tasks` and `figures`: only those. */
                 terminal?: string;
                 /** @description Of `tasks` and `figures`: only those. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Likewise the last day, which belongs to it; or a time: before. */
                 until?: string;
                 /** @description Of `figures`: the IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
@@ -28703,7 +29515,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description `statement` (each change of an account, with its balance), `reconciliation` (what each request cost, by which entries), `funds`, `tasks` or `figures`. */
+                /** @description `statement` (each change of an account, with its balance), `reconciliation` (what each request cost, and refunds), `funds`, `tasks` or `figures`. */
                 name: string;
             };
             cookie?: never;
@@ -29402,7 +30214,7 @@ export interface operations {
                 /** @description Only what this terminal did (a terminal_id). */
                 terminal?: string;
                 /** @description Only tasks of this type. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
                 /** @description The IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
@@ -33681,7 +34493,7 @@ export interface operations {
                 /** @description A terminal_id. */
                 terminal?: string;
                 /** @description Only those that match. */
-                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr" | "change_ticket";
                 /** @description Before. */
                 until?: string;
             };

@@ -25,6 +25,19 @@ it.each([
   expect(/Pay ¥553 by .*ABCD2345/.test(view.text())).toBe(action === 'Pay now')
 })
 
+it('names who is left after a partial order, and the trains that are late or cancelled', async () => {
+  vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob({
+    order_id: 'abc', order_status: 'TICKETED', wish: { ...sampleWatchJob().wish, arrives_by: '18:00' },
+    party: [{ name: 'Lin', status: 'ORDERED', order_id: 'abc', order_status: 'TICKETED' }, { name: 'Tao', status: 'WAITING' }],
+    disruptions: [{ service: 'G1', date: '2026-12-24', cancelled: false, delay_minutes: 25 }, { service: 'G3', date: '2026-12-24', cancelled: true, delay_minutes: 0 }],
+  })])
+  const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
+  await flushPromises()
+  expect(view.find('article [role=status]').text()).toBe('Partly booked')
+  expect(view.findAll('[aria-label=Passengers] li').map((each) => each.text())).toEqual(['LinConfirmed', 'TaoStill looking'])
+  expect(view.text()).toMatch(/arriving by 18:00.*G1 on .* is 25 min late.*G3 on .* is cancelled/)
+})
+
 it('shows a window across midnight and the numbers that match no train', async () => {
   const wish = { ...sampleWatchJob().wish, leaves_from: '22:00', leaves_until: '02:00' }
   vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob({ wish, unmatched_services: ['G77'] })])

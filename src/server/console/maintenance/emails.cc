@@ -53,6 +53,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "waitlist_joined";
     case letter_kind::watch_stopped:
       return "watch_stopped";
+    case letter_kind::watch_disrupted:
+      return "watch_disrupted";
     case letter_kind::schedule_changed:
       return "schedule_changed";
     case letter_kind::train_delayed:

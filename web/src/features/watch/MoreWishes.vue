@@ -24,8 +24,11 @@ const seats = ['', 'window', 'aisle', 'lower', 'middle', 'upper'].map((value) =>
       <UiField v-slot="{ id }" :label="$t('watch.durationMax')">
         <input :id="id" v-model="wishes.durationMax" type="number" min="0.5" step="0.5" inputmode="decimal" class="control" />
       </UiField>
-      <UiField v-slot="{ id }" :label="$t('watch.fewest')">
-        <input :id="id" v-model="wishes.fewest" type="number" min="1" inputmode="numeric" class="control" />
+      <UiField v-slot="{ id, describedBy }" :label="$t('watch.arrivesBy')" :hint="$t('watch.arrivesByHint')">
+        <input :id="id" v-model="wishes.arrivesBy" type="time" :aria-describedby="describedBy" class="control" />
+      </UiField>
+      <UiField v-slot="{ id, describedBy }" :label="$t('watch.fewest')" :hint="$t('watch.fewestHint')">
+        <input :id="id" v-model="wishes.fewest" type="number" min="1" inputmode="numeric" :aria-describedby="describedBy" class="control" />
       </UiField>
       <UiField v-slot="{ id }" :label="$t('watch.beginsAt')">
         <input :id="id" v-model="wishes.beginsAt" type="datetime-local" class="control" />

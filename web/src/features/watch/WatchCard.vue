@@ -15,6 +15,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { jobStateOf } from './jobState'
+import WatchParty from './WatchParty.vue'
 import WatchPayment from './WatchPayment.vue'
 import { crossesMidnight } from './watchWish'
 
@@ -38,7 +39,7 @@ const extrasText = computed(() => {
 })
 const looks = { attention: 'bg-warn-soft text-warn', good: 'bg-rail-soft text-rail-deep', over: 'bg-line/60 text-ink' }
 const state = computed(() => jobStateOf(job))
-const orderId = computed(() => job.order_id ?? job.waitlist_order_id)
+const orderId = computed(() => (['INIT', 'PAID'].includes(state.value.name) ? job.waitlist_order_id : (job.order_id ?? job.waitlist_order_id)))
 const mustPay = computed(() => state.value.name === 'RESERVED' || state.value.name === 'INIT')
 const days = computed(() => {
   const [first = '', last = first] = [job.wish.dates[0], job.wish.dates.at(-1)]
@@ -47,6 +48,10 @@ const days = computed(() => {
 const departureTimes = computed(() => {
   const { leaves_from: from, leaves_until: until } = job.wish
   return `${from}–${crossesMidnight(from, until) ? t('watch.nextDay', { time: until }) : until}`
+})
+const arrival = computed(() => {
+  const { leaves_from: from, arrives_by: time } = job.wish
+  return time && t('watch.arrivingBy', { time: time <= from ? t('watch.nextDay', { time }) : time })
 })
 
 // One seat comes back and many want it: the same refusal again and again is one line, with its latest train.
@@ -76,6 +81,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
         </h2>
         <p class="text-muted">
           {{ days }} · {{ departureTimes }} · {{ job.wish.classes.map(classText).join(' / ') }}
+          <template v-if="arrival"> · {{ arrival }}</template>
           <template v-if="job.wish.services.length"> · {{ job.wish.services.join(' ') }}</template>
           <template v-if="job.wish.product"> · {{ productName(job.wish.product) }}</template>
           <template v-if="extrasText"> · {{ extrasText }}</template>
@@ -88,6 +94,12 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
     <UiNotice v-if="job.unmatched_services.length" tone="warn" class="mt-3">
       {{ $t('watch.unmatched', { services: listText(job.unmatched_services) }) }}
     </UiNotice>
+    <UiNotice v-if="job.disruptions" tone="warn" class="mt-3">
+      <span v-for="{ service, date, cancelled, delay_minutes: minutes } in job.disruptions" :key="service + date" class="block">
+        {{ $t(cancelled ? 'watch.cancelled' : 'watch.late', { service, day: dayText(date), minutes }) }}
+      </span>
+    </UiNotice>
+    <WatchParty :job="job" class="mt-3" />
     <ul class="mt-3 space-y-1 text-sm">
       <li v-for="{ last: each, times } in news" :key="each.at + each.what" class="flex gap-3">
         <time class="shrink-0 text-muted">{{ instantText(each.at, store.settings?.zone) }}</time>

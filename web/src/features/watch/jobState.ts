@@ -6,10 +6,16 @@ export interface JobState {
   tone: 'attention' | 'good' | 'over'
 }
 
-// Where a job stands for its owner. Once it has an order, that is where the order stands.
-export function jobStateOf({ status, order_status: order, waitlist_order_status: waitlist }: WatchJob): JobState {
-  if (order) return { name: order, tone: order === 'RESERVED' ? 'attention' : order === 'TICKETED' ? 'good' : 'over' }
+export type WatchedPassenger = NonNullable<WatchJob['party']>[number]
+
+const hasTicket = ({ status, order_status: order }: WatchedPassenger): boolean => status === 'TICKETED' || order === 'TICKETED' || order === 'CHANGED'
+
+// Where a job stands for its owner. Once it has an order for everybody, that is where the order stands.
+export function jobStateOf({ status, party, order_status: order, waitlist_order_status: waitlist }: WatchJob): JobState {
+  if (order === 'RESERVED') return { name: order, tone: 'attention' }
   if (waitlist === 'INIT' || waitlist === 'PAID') return { name: waitlist, tone: 'attention' }
+  if (order && party && party.some(hasTicket) && !party.every(hasTicket)) return { name: 'PARTIAL', tone: 'attention' }
+  if (order && status !== 'WATCHING') return { name: order, tone: order === 'TICKETED' ? 'good' : 'over' }
   // A stopped job keeps a place on the waitlist that was paid for.
   if (waitlist === 'TICKETED') return { name: waitlist, tone: 'good' }
   return { name: status, tone: status === 'STOPPED' || status === 'OVER' ? 'over' : 'good' }

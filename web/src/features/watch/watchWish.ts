@@ -26,6 +26,7 @@ export interface WishedWay {
 
 // What a job may ask for besides; as it is typed, empty where nothing is wished.
 export interface MoreWishes {
+  arrivesBy: string // "18:00"
   beginsAt: string // "2026-12-24T08:00", by this device's clock
   durationMax: string // hours
   dry: boolean
@@ -37,13 +38,14 @@ export interface MoreWishes {
 }
 
 export const noMoreWishes = (): MoreWishes => ({
-  beginsAt: '', durationMax: '', dry: false, fewest: '', notServices: '', priceMax: '', seats: '', standing: false,
+  arrivesBy: '', beginsAt: '', durationMax: '', dry: false, fewest: '', notServices: '', priceMax: '', seats: '', standing: false,
 })
 
 export function wishesToo(more: MoreWishes, currencyExponent: number): Partial<NewWatchJob> {
   const without = numbersIn(more.notServices)
   const [hours, price, fewest] = [more.durationMax, more.priceMax, more.fewest].map((typed) => Number(typed) || 0)
   return {
+    ...(more.arrivesBy ? { arrives_by: more.arrivesBy } : {}),
     ...(more.beginsAt ? { begins_at: new Date(more.beginsAt).toISOString().replace('.000', '') } : {}),
     ...(hours ? { duration_max_minutes: Math.round(hours! * 60) } : {}),
     // A small limit must not round to 0, which means any price.

@@ -36,6 +36,7 @@ export default {
       order_ticketed: 'Tickets issued', order_refunded: 'Refund', order_moved: 'Moved to another departure', money_returned: 'Late payment returned',
       seats_found: 'Waitlist: seats found', waitlist_ended: 'Waitlist: ended without seats', seats_held: 'Watch job: seats held',
       seats_seen: 'Watch job: seats available', waitlist_joined: 'Watch job: deposit due', watch_stopped: 'Watch job: stopped',
+      watch_disrupted: 'Watch job: late or not running',
       train_cancelled: 'Departure cancelled', schedule_changed: 'Schedule change', train_delayed: 'Delay', platform_changed: 'Platform change',
       connection_missed: 'Missed connection', report: 'Report', staff_invitation: 'Staff invitation', agency_notice: 'Agency notification', order_link: 'Booking link',
       not_running: 'Cancelled or not stopping', running_again: 'Running again', departure_message: 'Message to passengers',

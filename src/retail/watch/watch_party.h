@@ -1,0 +1,38 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "retail/watch/watch_job.h"
+#include "retail/watch/watch_options.h"
+#include "sales/command/reply.h"
+
+// Which passengers of a watch job still need a ticket.
+
+namespace chepiao {
+
+// One entry for each passenger of the wish.
+std::vector<watched_passenger> party_of(watch_job const&);
+// Those that the job looks for, in the order of its wish.
+std::vector<passenger_ref> waiting_passengers(watch_job const&);
+// Whether everybody has an order of the job or a paid ticket. A hold or a waitlist place may lapse.
+bool is_party_served(watch_job const&);
+// How many orders with seats the job has made.
+std::size_t order_count(watch_job const&);
+
+// The party after an order of the job's own.
+std::vector<watched_passenger> party_after(watch_job const&,
+                                           order_id,
+                                           std::span<held_ticket const>);
+// The party by the account's other orders. A ticket, hold or waitlist place counts if it is for the
+// whole ride of one of the options, in any class. A ticket that has counted once does so until its
+// booking has none for that passenger, also after a change or once its train has left.
+std::vector<watched_passenger> party_by(watch_job const&,
+                                        std::span<watch_option const>,
+                                        std::span<order_view const> orders);
+
+// Whether one of these orders has a valid ticket for the passenger anywhere on that departure.
+bool is_on_departure(passenger_ref const&, departure_id, std::span<order_view const> orders);
+
+}  // namespace chepiao
