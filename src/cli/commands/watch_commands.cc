@@ -58,6 +58,15 @@ std::string what_is_wanted(upstream::wanted_journey const& job) {
   return fmt::format("{} – {}  {}", way.from, way.to, days);
 }
 
+// Nothing for an option that was not given.
+std::optional<int> clock_argument(std::string const& text) {
+  auto const minutes = text.empty() ? std::nullopt : upstream::minutes_of_clock(text);
+  if (!text.empty() && !minutes) {
+    throw std::runtime_error{"'" + text + "' is not a time such as 08:30"};
+  }
+  return minutes;
+}
+
 int told_whether(bool done, watch_arguments const& a) {
   if (!done) {
     fmt::print(stderr, "chepiao: nothing changed: '{}' is already in that state\n", a.name);
@@ -99,16 +108,9 @@ int create_watch(watch_arguments const& a) {
     }
     job.days.push_back(*day);
   }
-  for (auto const& [text, minutes] :
-       {std::pair{&a.leaves_from, &job.leaves_from}, {&a.leaves_until, &job.leaves_until}}) {
-    if (!text->empty()) {
-      auto const known = upstream::minutes_of_clock(*text);
-      if (!known) {
-        throw std::runtime_error{"'" + *text + "' is not a time such as 08:30"};
-      }
-      *minutes = *known;
-    }
-  }
+  job.leaves_from = clock_argument(a.leaves_from).value_or(job.leaves_from);
+  job.leaves_until = clock_argument(a.leaves_until).value_or(job.leaves_until);
+  job.arrives_by = clock_argument(a.arrives_by);
   if (!a.begins.empty()) {
     job.begins = upstream::moment_of_text(a.begins);
     if (!job.begins) {

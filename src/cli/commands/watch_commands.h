@@ -22,7 +22,7 @@ struct watch_arguments {
   std::filesystem::path file;
   upstream::wanted_journey job;    // a new one
   std::vector<std::string> dates;  // of it
-  std::string leaves_from, leaves_until, begins;
+  std::string leaves_from, leaves_until, arrives_by, begins;
   double price_max = 0;  // yuan
   bool follows = false;  // the log
   std::size_t log_lines = 100;

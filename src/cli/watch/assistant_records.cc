@@ -52,8 +52,11 @@ CREATE TABLE IF NOT EXISTS sign_ins (account TEXT PRIMARY KEY) STRICT;
 watch_database opened(std::filesystem::path const& file,
                       std::optional<cluster_settings> const& cluster) {
   // Release 003bb6a stored no version, so step 1 may find its tables present.
-  auto const migrations = std::vector<migration>{
-      {0, ""}, {1, kTables}, {2, "ALTER TABLE jobs ADD COLUMN upgrade TEXT NOT NULL DEFAULT ''"}};
+  auto const migrations =
+      std::vector<migration>{{0, ""},
+                             {1, kTables},
+                             {2, "ALTER TABLE jobs ADD COLUMN upgrade TEXT NOT NULL DEFAULT ''"},
+                             {3, "ALTER TABLE jobs ADD COLUMN party TEXT NOT NULL DEFAULT ''"}};
   if (cluster) {
     return {*cluster, "records", migrations};
   }
@@ -171,9 +174,8 @@ void assistant_records::leave_groups(std::vector<std::string> const& planned) {
 job_record assistant_records::job(std::string const& name) const {
   auto const lock = std::lock_guard{database_};
   auto rows = db_.prepare(
-      "SELECT state, order_number, asked, asked_by, asked_at, waiting, waiting_by, upgrade FROM "
-      "jobs "
-      "WHERE name = ?");
+      "SELECT state, order_number, asked, asked_by, asked_at, waiting, waiting_by, upgrade, party "
+      "FROM jobs WHERE name = ?");
   rows.bind(1, name);
   return rows.step() ? job_record{.state = static_cast<job_state>(rows.integer(0)),
                                   .order = std::string{rows.text(1)},
@@ -182,7 +184,8 @@ job_record assistant_records::job(std::string const& name) const {
                                   .asked_at = instant{milliseconds{rows.integer(4)}},
                                   .waiting = std::string{rows.text(5)},
                                   .waiting_by = std::string{rows.text(6)},
-                                  .upgrade = std::string{rows.text(7)}}
+                                  .upgrade = std::string{rows.text(7)},
+                                  .party = std::string{rows.text(8)}}
                      : job_record{};
 }
 
@@ -197,7 +200,7 @@ bool assistant_records::begin_order(std::string const& name,
   auto against = db_.prepare(
       "SELECT 1 FROM jobs WHERE (name = ?1 AND (state != 0 OR asked != '')) OR (name != ?1 AND "
       "grp != '' AND grp = (SELECT grp FROM jobs WHERE name = ?1) AND "
-      "(state = 1 OR waiting != '' OR (asked != '' AND asked_at > ?2)))");
+      "(state = 1 OR order_number != '' OR waiting != '' OR (asked != '' AND asked_at > ?2)))");
   against.bind(1, name).bind(2, (now - kOthersAsk).time_since_epoch().count());
   if (against.step()) {
     return false;
@@ -239,11 +242,24 @@ void assistant_records::set_place(std::string const& name, std::string const& nu
 void assistant_records::finish(std::string const& name, job_state now, std::string const& order) {
   auto const lock = std::lock_guard{database_};
   db_.prepare(
-         "UPDATE jobs SET state = ?2, order_number = ?3, asked = iif(?2 = 1, '', asked) WHERE name "
-         "= ?1")
+         "UPDATE jobs SET state = ?2, order_number = iif(?3 = '', order_number, ?3), "
+         "asked = iif(?2 = 1, '', asked) WHERE name = ?1")
       .bind(1, name)
       .bind(2, std::int64_t{std::to_underlying(now)})
       .bind(3, order)
+      .run();
+}
+
+void assistant_records::set_party(std::string const& name, job_record const& now) {
+  auto const lock = std::lock_guard{database_};
+  db_.prepare(
+         "UPDATE jobs SET state = iif(?2 = 1, 1, state), order_number = ?3, party = ?4, asked = ?5 "
+         "WHERE name = ?1")
+      .bind(1, name)
+      .bind(2, std::int64_t{std::to_underlying(now.state)})
+      .bind(3, now.order)
+      .bind(4, now.party)
+      .bind(5, now.asked)
       .run();
 }
 
@@ -258,8 +274,9 @@ bool assistant_records::set_upgrade(std::string const& name,
 
 bool assistant_records::is_served(std::string const& name, std::string const& group) const {
   auto const lock = std::lock_guard{database_};
-  auto rows =
-      db_.prepare("SELECT 1 FROM jobs WHERE grp = ?2 AND ?2 != '' AND name != ?1 AND state = 1");
+  auto rows = db_.prepare(
+      "SELECT 1 FROM jobs WHERE grp = ?2 AND ?2 != '' AND name != ?1 AND "
+      "(state = 1 OR order_number != '')");
   rows.bind(1, name).bind(2, group);
   return rows.step();
 }
@@ -281,10 +298,10 @@ bool assistant_records::restart(std::string const& name) {
   auto all = transaction{db_};
   write(
       "INSERT OR IGNORE INTO old_orders SELECT name, order_number FROM jobs "
-      "WHERE name = ? AND state != 0 AND order_number != ''",
+      "WHERE name = ? AND state = 1 AND order_number != ''",
       {name});
-  write("UPDATE jobs SET state = 0, order_number = '', upgrade = '' WHERE name = ? AND state != 0",
-        {name});
+  write("UPDATE jobs SET order_number = '', party = '' WHERE name = ? AND state = 1", {name});
+  write("UPDATE jobs SET state = 0, upgrade = '' WHERE name = ? AND state != 0", {name});
   auto const has_ended = db_.changes() > 0;
   all.commit();
   return has_ended;

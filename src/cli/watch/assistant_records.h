@@ -28,13 +28,16 @@ enum class job_state : std::uint8_t { looking, ordered, told, stopped, over };
 // What became of a job so far.
 struct job_record {
   job_state state = job_state::looking;
-  std::string order;     // its number at the host
+  // Numbers at the host, joined by " + ": the job's own orders, and once it is `ordered` also the
+  // others that serve its passengers.
+  std::string order;
   std::string asked;     // "G1 2026-12-24": an order is asked for, and what came of it is not known
   std::string asked_by;  // the account
   instant asked_at{};
   std::string waiting;  // the number of its place in the host's waitlist; "?" before it is known
   std::string waiting_by;
   std::string upgrade = {};  // an encoded upgrade_progress
+  std::string party = {};    // an encoded job_party
 };
 // The prefix of job_record::upgrade once the search for a better ticket has ended.
 inline constexpr auto kUpgradeEnded = std::string_view{"ended "};
@@ -106,12 +109,17 @@ class assistant_records {
   // the group orders.
   bool begin_waiting(std::string const& name, std::string const& by);
   void set_place(std::string const& name, std::string const& number);  // none: it waits no more
+  // An empty `order` leaves the job's as it is.
   void finish(std::string const& name, job_state, std::string const& order);
+  // Stores the state, order, party and asked of the record at once. A job that is not `ordered`
+  // keeps its state, since its owner may have stopped it meanwhile.
+  void set_party(std::string const& name, job_record const&);
   // False if the job's order or upgrade is no longer as in `seen`: it was stopped or restarted.
   bool set_upgrade(std::string const& name, job_record const& seen, std::string const& upgrade);
   // Another of the group has an order.
   bool is_served(std::string const& name, std::string const& group) const;
-  // Ends one that looks, or lets one look again; false when it does not, or does already.
+  // Ends one that looks, or lets one look again; false when it does not, or does already. One that
+  // was stopped after a partial order goes on for those who are left.
   bool stop(std::string const& name);
   bool restart(std::string const& name);
   // Orders that a job had when it was told to look again: one more is wanted.

@@ -37,7 +37,7 @@ struct train_criteria {
     return worst;
   }
 
-  watch_criterion first_failed(train_row const& journey) const {
+  watch_criterion first_failed(train_row const& journey, int delay) const {
     if (((job.only_these_stations || codes.is_from_exact) && journey.from != codes.from) ||
         ((job.only_these_stations || codes.is_to_exact) && journey.to != codes.to)) {
       return watch_criterion::route;
@@ -49,15 +49,24 @@ struct train_criteria {
                             [this](auto const& each) { return excluded.contains(each); })) {
       return watch_criterion::excluded_trains;
     }
-    if (!job.window().contains(job.days, day, journey.leaves)) {
+    auto const leaves = journey.leaves + delay;
+    if (!job.window().contains(job.days, day, leaves)) {
       return watch_criterion::window;
+    }
+    if (!job.window().arrives_in_time(leaves, leaves + journey.takes)) {
+      return watch_criterion::arrival;
     }
     return job.minutes_max != 0 && journey.takes > job.minutes_max ? watch_criterion::duration
                                                                    : watch_criterion::none;
   }
 
   bool accepts(train_row const& journey) const {
-    return first_failed(journey) == watch_criterion::none;
+    return first_failed(journey, journey.delay) == watch_criterion::none;
+  }
+
+  // A delay is no fault of the job's settings.
+  watch_criterion first_failed_by_any_time(train_row const& journey) const {
+    return accepts(journey) ? watch_criterion::none : first_failed(journey, 0);
   }
 };
 
@@ -139,6 +148,18 @@ std::vector<train_row> trains_liked(wanted_journey const& wish,
   return out;
 }
 
+std::vector<train_row> trains_watched(wanted_journey const& job,
+                                      service_day day,
+                                      wanted_way const& codes,
+                                      std::vector<train_row> const& trains) {
+  auto const criteria = train_criteria{job, day, codes};
+  auto out = std::vector<train_row>{};
+  std::ranges::copy_if(trains, std::back_inserter(out), [&](train_row const& each) {
+    return criteria.first_failed_by_any_time(each) == watch_criterion::none;
+  });
+  return out;
+}
+
 void tally_trains(match_tally& tally,
                   wanted_journey const& job,
                   service_day day,
@@ -146,7 +167,7 @@ void tally_trains(match_tally& tally,
                   std::vector<train_row> const& trains) {
   auto const criteria = train_criteria{job, day, codes};
   for (auto const& journey : trains) {
-    auto const failed = criteria.first_failed(journey);
+    auto const failed = criteria.first_failed_by_any_time(journey);
     tally.add_result(failed == watch_criterion::none ? first_failed_by_seats(job, journey)
                                                      : failed);
     for (auto const& each : numbers_of_trains(journey)) {

@@ -37,6 +37,12 @@ std::vector<train_row> trains_liked(wanted_journey const&,
                                     wanted_way const& codes,
                                     std::vector<train_row> const&);
 
+// Those, and the ones that would do if they were on time.
+std::vector<train_row> trains_watched(wanted_journey const&,
+                                      service_day,
+                                      wanted_way const& codes,
+                                      std::vector<train_row> const&);
+
 // Records how far each train gets through the job's criteria, whether or not it has seats left.
 void tally_trains(match_tally&,
                   wanted_journey const&,

@@ -38,7 +38,7 @@ std::vector<better_seat> better_seats(wanted_journey const& job,
     numbers.push_back(train.number);
     auto const is_same = held.rides.size() == 1 &&
                          std::ranges::find_first_of(numbers, held_numbers) != numbers.end();
-    if (train.is_delayed && !is_same) {
+    if (train.delay > 0 && !is_same) {
       continue;  // it was preferred for its scheduled times
     }
     for (auto const& seats : train.seats) {

@@ -35,7 +35,8 @@ bool is_blocked(assistant_records const& records, std::string const& job) {
   constexpr auto kLines = std::size_t{50};
   auto lines = records.log(job, 0, kLines);
   std::erase_if(lines, [](log_line const& line) {
-    return line.what == log_line::step::trouble || line.what == log_line::step::resumed;
+    return line.what == log_line::step::trouble || line.what == log_line::step::resumed ||
+           (line.what == log_line::step::begun && !line.text.empty());  // news of a train
   });
   return !lines.empty() && lines.back().what == log_line::step::blocked;
 }

@@ -12,6 +12,7 @@
 
 #include "cli/watch/blocked_accounts.h"
 #include "cli/watch/entry_version.h"
+#include "cli/watch/job_party.h"
 #include "cli/watch/log_words.h"
 #include "cli/watch/seat_kinds.h"
 #include "cli/watch/watch_shift.h"
@@ -78,6 +79,12 @@ bool asks_for_text(console_desk const& at, upstream::seen_account const& who) {
          last.front().text == who.why;
 }
 
+// Those who have no ticket, once somebody has one.
+json::array names_left(console_desk const& at, upstream::seen_job const& job) {
+  auto const rest = for_those_left(job.wish, upstream::job_party{job.wish, at.whose.records()});
+  return rest.people.size() == job.wish.people.size() ? json::array{} : names_in(rest);
+}
+
 // `write` gets the jobs' files.
 template <typename Write>
 http::response written(console_desk& at, Write write) {
@@ -95,7 +102,7 @@ json::value payment_url(console_desk const& at, std::string const& order) {
   if (info->orders_url.empty()) {  // 12306's page of unpaid orders
     return json::value(fmt::format("https://{}/otn/view/train_order.html", shift->line().name()));
   }
-  return json::value(shift->line().order_url(order));
+  return json::value(shift->line().order_url(order.substr(order.rfind(' ') + 1)));
 }
 
 http::response page_accounts(console_desk& at, http::request const&) {
@@ -143,6 +150,7 @@ http::response page_jobs(console_desk& at, http::request const&) {
         {"days", days_of(wish)},
         {"ways", list_of(wish.ways, way)},
         {"people", names_in(wish)},
+        {"left", names_left(at, job)},
         {"classes", list_of(wish.classes, seat_words)},
         {"trains", list_of(wish.trains)},
         {"leaves_from", wish.leaves_from},
@@ -211,6 +219,14 @@ http::response change_job_from_page(console_desk& at, http::request const& asked
     require_version(at, asked, &upstream::watch_plan::journeys);
     files.change(job);
   });
+}
+
+http::response take_over_job(console_desk& at, http::request const& asked) {
+  auto const& name = asked.captures.at(0);
+  if (!has_named(at.whose.plan().journeys, name)) {
+    return not_told(refusal_code::unknown_job);
+  }
+  return written(at, [&](upstream::job_files const& files) { files.take_over(name); });
 }
 
 // One that waits in line, or does not know yet what became of its order, looks after that first.

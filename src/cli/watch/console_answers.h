@@ -16,6 +16,7 @@ http::response stop_from_page(console_desk&, http::request const&);
 http::response restart_from_page(console_desk&, http::request const&);
 http::response add_job_from_page(console_desk&, http::request const&);
 http::response change_job_from_page(console_desk&, http::request const&);
+http::response take_over_job(console_desk&, http::request const&);
 http::response remove_job_from_page(console_desk&, http::request const&);
 http::response page_channels(console_desk&, http::request const&);
 http::response test_channel_from_page(console_desk&, http::request const&);

@@ -9,7 +9,7 @@
 namespace chepiao::upstream {
 
 // Editor for the jobs, accounts or channels that have a file of their own, KIND-NAME.toml. Files
-// that hold anything else were written by hand and are never changed. A change that makes the
+// that hold anything else are changed only by take_over(). A change that makes the
 // folder invalid is undone and throws std::runtime_error. One thread at a time.
 class entry_files {
  public:
@@ -21,6 +21,8 @@ class entry_files {
   bool has_own_file(std::string const& name) const;
 
   std::filesystem::path add(std::string const& name, std::string const& text) const;
+  // Moves the entry's lines from a file with other settings to one of its own.
+  void take_over(std::string const& name) const;
   // These throw for an entry without a file of its own.
   std::string read(std::string const& name) const;
   void change(std::string const& name, std::string const& text) const;

@@ -31,6 +31,7 @@ class job_files {
   std::filesystem::path add(job_text const&, assistant_records&) const;
   void change(job_text const& job) const { entries_.change(job.name, job.toml); }
   void remove(std::string const& name) const { entries_.remove(name); }
+  void take_over(std::string const& name) const { entries_.take_over(name); }
   bool has_own_file(std::string const& name) const { return entries_.has_own_file(name); }
 
  private:

@@ -1,9 +1,11 @@
 #include "cli/watch/journey_watch.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 
 #include "cli/watch/mismatch_message.h"
+#include "cli/watch/order_words.h"
 #include "cli/watch/passenger_choice.h"
 
 namespace chepiao::upstream {
@@ -95,6 +97,7 @@ bool journey_watch::look() {
 
 // A job that matches nothing goes on, because hosts add trains and put more days on sale.
 void journey_watch::finish_round() {
+  disruptions_.finish_round(!has_failed_search_);
   if (!has_good_search_) {
     return;
   }
@@ -204,8 +207,10 @@ std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
 }
 
 void journey_watch::look_at(service_day day, wanted_way const& way) {
+  auto const party = job_party{with_.wish, with_.records};
+  left_ = with_.wish.only_tell ? with_.wish : for_those_left(with_.wish, party);
   auto const codes = codes_of(way);
-  if (!codes || is_left_alone(to_text(day))) {
+  if (!codes || (left_.people.empty() && !with_.wish.only_tell) || is_left_alone(to_text(day))) {
     has_failed_search_ = true;
     return;
   }
@@ -217,10 +222,11 @@ void journey_watch::look_at(service_day day, wanted_way const& way) {
   has_good_search_ = true;
   tally_trains(tally_, with_.wish, day, *codes, *trains);
   with_.resting.end(with_.wish.name + ' ' + to_text(day));
-  for (auto const& each : trains_liked(with_.wish, day, *codes, *trains)) {
+  disruptions_.add(day, *codes, *trains);
+  for (auto const& each : trains_watched(with_.wish, day, *codes, *trains)) {
     orders_.know_way(each.number, search_.name_of(each.from), search_.name_of(each.to));
   }
-  if (auto const chance = best_seat(with_.wish, day, *codes, *trains, resting_seats(day))) {
+  if (auto const chance = best_for(party, day, *codes, *trains)) {
     return take(named(day, *chance));
   }
   // One more question a look: who allows both gets them in turn.
@@ -230,10 +236,27 @@ void journey_watch::look_at(service_day day, wanted_way const& way) {
     return;
   }
   if (with_.wish.may_wait) {
-    if (auto const best = best_to_wait_for(with_.wish, day, *codes, *trains)) {
+    if (auto const best = best_to_wait_for(left_, day, *codes, *trains)) {
       orders_.wait_in_line(named(day, *best));
     }
   }
+}
+
+// A companion's train is tried first.
+std::optional<seat_chance> journey_watch::best_for(job_party const& party,
+                                                   service_day day,
+                                                   wanted_way const& codes,
+                                                   std::vector<train_row> const& trains) const {
+  auto shared = std::vector<train_row>{};
+  std::ranges::copy_if(trains, std::back_inserter(shared), [&](train_row const& train) {
+    return std::ranges::any_of(party.seats(), [&](job_party::seat const& each) {
+      auto const ride = own_ride{.leaves = each.leaves, .train = each.train, .from = {}, .to = {}};
+      return ride.day() == to_text(day) &&
+             std::ranges::count(listed_names_of(ride), train.number) > 0;
+    });
+  });
+  auto const together = best_seat(left_, day, codes, shared, resting_seats(day));
+  return together ? together : best_seat(left_, day, codes, trains, resting_seats(day));
 }
 
 // Hosts speak neither of a day that is not on sale yet, nor of students' seats outside of holidays.
@@ -258,7 +281,7 @@ bool journey_watch::take_longer(service_day day,
                                 std::vector<train_row> const& trains) {
   auto const more = longer_.look(day, trains_liked(with_.wish, day, codes, trains), with_.waiting);
   auto const chance = more && *more
-                          ? best_seat(with_.wish, day, {(*more)->train.from, (*more)->train.to},
+                          ? best_seat(left_, day, {(*more)->train.from, (*more)->train.to},
                                       {(*more)->train}, resting_seats(day))
                           : std::nullopt;
   if (chance) {
@@ -283,7 +306,7 @@ bool journey_watch::take_with_change(service_day day, wanted_way const& codes) {
     return false;
   }
   tally_trains(tally_, with_.wish, day, codes, *found);
-  auto const chance = best_seat(with_.wish, day, codes, *found, resting_seats(day));
+  auto const chance = best_seat(left_, day, codes, *found, resting_seats(day));
   if (chance) {
     take(named(day, *chance));
   }
@@ -300,8 +323,9 @@ found_seats journey_watch::named(service_day day, seat_chance const& chance) con
 void journey_watch::take(found_seats const& found) {
   auto const seen = seat_text(found.day, found.what);
   if (with_.wish.only_tell) {
-    with_.tell({.what = channels::event::seats_seen,
-                .facts = {{"job", with_.wish.name}, {"journey", seen}}});
+    auto facts = delay_facts(found.what.train);
+    facts.insert({{"job", with_.wish.name}, {"journey", seen}});
+    with_.tell({.what = channels::event::seats_seen, .facts = std::move(facts)});
     return finish(job_state::told, log_line::step::seats_seen, seen);
   }
   if (orders_.ask(found) == order_once::outcome::refused) {

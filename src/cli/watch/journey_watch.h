@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "cli/watch/disruption_report.h"
 #include "cli/watch/job_means.h"
 #include "cli/watch/longer_way.h"
 #include "cli/watch/order_once.h"
@@ -14,7 +15,7 @@
 
 namespace chepiao::upstream {
 
-// Looks for one journey until it is ordered. One thread.
+// Looks for one journey until all its passengers have it. One thread.
 class journey_watch {
  public:
   explicit journey_watch(job_means with)
@@ -48,6 +49,10 @@ class journey_watch {
   bool are_students() const;
   std::optional<wanted_way> codes_of(wanted_way const&);
   void look_at(service_day, wanted_way const&);
+  std::optional<seat_chance> best_for(job_party const&,
+                                      service_day,
+                                      wanted_way const& codes,
+                                      std::vector<train_row> const&) const;
   void finish_round();
   void note_trouble(service_day, trouble const&);
   bool take_longer(service_day, wanted_way const& codes, std::vector<train_row> const&);
@@ -65,6 +70,8 @@ class journey_watch {
   complaints mismatches_;
   complaints exclusions_;
   order_once orders_;
+  disruption_report disruptions_{with_};
+  wanted_journey left_;  // the job for those who have no ticket, as of the latest search
   upgrade_watch upgrades_{with_, search_};
   match_tally tally_;  // of all searches so far
   bool has_searched_changes_ = false;

@@ -61,6 +61,7 @@ or_trouble<std::optional<longer_seats>> longer_way::look(service_day day,
   // What is wished of times is about the ride.
   out.train.leaves = train.leaves;
   out.train.takes = train.takes;
+  out.train.delay = train.delay;
   return out;
 }
 

@@ -39,6 +39,9 @@ std::optional<std::string> mismatch_message(match_tally const& tally) {
       return coded_message(
           "leaves_from", "该时段内没有符合条件的车次，请放宽发车时段",
           "No matching train leaves between leaves_from and leaves_until; widen the window");
+    case watch_criterion::arrival:
+      return coded_message("arrives_by", "符合条件的车次都晚于最晚到达时间，请放宽限制",
+                           "Every matching train arrives after arrives_by; allow a later arrival");
     case watch_criterion::duration:
       return coded_message("minutes_max", "符合条件的车次都超过所设的全程时长，请放宽限制",
                            "Every matching train takes longer than the limit; raise it");

@@ -10,7 +10,6 @@
 namespace chepiao::upstream {
 namespace {
 
-using channels::event;
 using trouble_kind = trouble::kind;
 using log_step = log_line::step;
 
@@ -26,11 +25,6 @@ constexpr auto kPausesMax = 6;
 
 bool speaks_of_another_order(std::string const& said) {
   return said.contains("行程冲突") || said.contains("已购买");
-}
-
-// The number by which later changes of the order are found too.
-std::string const& first_number_of(own_order const& order) {
-  return order.is_change() ? order.booking : order.number;
 }
 
 // Why an order is not wanted, and whether the client could cancel it.
@@ -62,8 +56,15 @@ bool order_once::may_ask(std::map<std::string, std::string> const& names) {
   if (!known.asked.empty() && now < reading_.next) {
     return false;
   }
-  auto const waits_long = !known.waiting.empty() && read_at_ && now >= *read_at_ + kBetweenReadings;
-  return (read_at_ && known.asked.empty() && !waits_long) || read_orders(known);
+  if (has_outdated_place(known)) {
+    tidy_up();
+  }
+  auto const may_change = !known.waiting.empty() || party().has(job_party::status::pending) ||
+                          party().has(job_party::status::ticketed);
+  auto const is_fresh =
+      read_at_ && missing_.empty() && (!may_change || now < *read_at_ + kBetweenReadings);
+  return ((is_fresh && known.asked.empty()) || read_orders(with_.so_far())) &&
+         !party().left().empty();
 }
 
 bool order_once::check_passengers() {
@@ -117,11 +118,12 @@ bool order_once::is_still_wanted() {
   auto const known = with_.so_far();
   auto const is_in_line = !known.waiting.empty();
   auto const knows_one = std::ranges::any_of(  // by a way that was not known yet
-      theirs_, [this](own_order const& each) { return is_wanted(each); });
+      theirs_, [this](own_order const& each) { return is_wanted(each) && is_for_them(each); });
   if (!is_in_line && !knows_one && with_.time.now() < all_read_at_ + kIsFresh) {
     return true;
   }
-  return read_orders(known) && (!is_in_line || is_line_read_) &&
+  auto const left = party().left();
+  return read_orders(known) && party().left() == left && (!is_in_line || is_line_read_) &&
          with_.time.now() < all_read_at_ + kWillDo;
 }
 
@@ -136,7 +138,8 @@ bool order_once::read_orders(job_record const& known) {
   auto const began = with_.time.now();
   auto is_all = true;
   auto is_told = false;
-  auto theirs = std::vector<own_order>{};
+  auto listed = std::vector<own_order>{};
+  auto read = std::vector<std::pair<signed_account*, account_orders>>{};
   is_line_read_ = known.waiting.empty();
   auto accounts = with_.accounts;
   auto const asked = std::ranges::find(accounts, known.asked_by, &signed_account::name);
@@ -147,28 +150,45 @@ bool order_once::read_orders(job_record const& known) {
     if (!account->is_ready()) {
       continue;
     }
-    auto const orders = orders_of(*account);
+    auto orders = orders_of(*account);
     if (!orders) {
       is_all = false;
       troubles_.add(orders.error());
       continue;
     }
     read_at_ = with_.time.now();
-    std::ranges::copy_if(orders->all, std::back_inserter(theirs),
-                         [this](own_order const& each) { return is_for_them(each); });
-    auto const is_asked = account->name() == known.asked_by;
-    if (auto const mine = wanted_of(*orders, known.asked, is_asked)) {
-      take_found(*account, *mine, known.asked, orders->is_one_queued);
-      return false;
-    }
+    std::ranges::copy(orders->all, std::back_inserter(listed));
     is_line_read_ = is_line_read_ || account->name() == known.waiting_by;
-    is_told = is_told || (is_asked && !orders->is_one_queued);
+    is_told = is_told || (account->name() == known.asked_by && !orders->is_one_queued);
+    read.emplace_back(account, *std::move(orders));
+  }
+  auto const takes_all = [this](auto const& each) {
+    return take_all_found(*each.first, each.second);
+  };
+  if (!follow_others(listed, read.size() == accounts.size()) || party().is_served() ||
+      !std::ranges::all_of(read, takes_all)) {
+    return false;
   }
   if (is_all) {
     all_read_at_ = began;
-    theirs_ = std::move(theirs);
+    theirs_ = std::move(listed);
   }
-  return known.asked.empty() || is_settled(known, is_told);
+  return with_.so_far().asked.empty() || is_settled(known, is_told);
+}
+
+// False: nobody is left, or the list is out of date.
+bool order_once::take_all_found(signed_account& account, account_orders const& orders) {
+  while (true) {
+    auto const known = with_.so_far();
+    auto const found = wanted_of(orders, known.asked, account.name() == known.asked_by);
+    if (!found) {
+      return true;
+    }
+    take_found(account, *found, known.asked, orders.is_one_queued);
+    if (party().left().empty() || !belongs_to(*found, party().all_orders())) {
+      return false;
+    }
+  }
 }
 
 // A part that is paid for is what they want.
@@ -176,13 +196,10 @@ void order_once::take_found(signed_account& account,
                             own_order const& found,
                             std::string const& asked,
                             bool is_one_queued) {
-  if (found.is_paid) {
-    return owned(found);
-  }
-  if (!holds_some_of(found, asked) || missing_in(found, asked).empty()) {
+  if (found.is_paid || !holds_some_of(found, asked) || missing_in(found, asked).empty()) {
     auto const is_ours = !asked.empty() && account.name() == with_.so_far().asked_by;
-    if (!is_ours || !is_one_too_many(account, found.number)) {
-      ordered(found, ticket_text(found), fmt::format("{}", fmt::join(found.people, "、")));
+    if (found.is_paid || !is_ours || !is_one_too_many(account, found)) {
+      take_order(found, is_ours && (!found.is_paid || holds_some_of(found, asked)));
     }
     return;
   }
@@ -244,32 +261,10 @@ std::optional<own_order> order_once::wanted_of(account_orders const& orders,
       out->booking.clear();
       out->price.clear();
       out->rides.insert(out->rides.end(), each.rides.begin(), each.rides.end());
+      out->passengers.insert(out->passengers.end(), each.passengers.begin(), each.passengers.end());
     }
   }
   return out;
-}
-
-// But for those that they had when they wanted one more.
-bool order_once::is_for_them(own_order const& order) const {
-  auto const& first = with_.wish.people.front().name;
-  return std::ranges::any_of(order.passengers,
-                             [&](own_passenger const& who) {
-                               return who.name == first && !is_of_a_namesake(who);
-                             }) &&
-         std::ranges::none_of(with_.records.old_orders(with_.wish.name),
-                              [&](std::string const& old) { return belongs_to(order, old); });
-}
-
-// Only where an account lists that namesake: in doubt, a ticket is theirs, so none is bought twice.
-bool order_once::is_of_a_namesake(own_passenger const& holder) const {
-  auto const is_holder = [&](listed_person const& who) {
-    return who.name == holder.name && may_be_same_document(who.document, holder.document);
-  };
-  return std::ranges::any_of(with_.accounts, [&](signed_account const* account) {
-    auto const listed = account->people();
-    auto const chosen = choose_passengers(with_.wish.people, listed);
-    return chosen && !is_holder(chosen->front()) && std::ranges::any_of(listed, is_holder);
-  });
 }
 
 bool order_once::is_on_a_wanted_day(own_ride const& ride) const {
@@ -303,11 +298,14 @@ bool order_once::is_wanted(own_order const& order) const {
           }));
 }
 
-std::optional<own_order> order_once::another_than(std::string const& number) const {
+// For one of the same passengers.
+std::optional<own_order> order_once::another_than(own_order const& own) const {
+  auto const people = served_by(own);
   for (auto* const account : with_.accounts) {
     auto const orders = account->is_ready() ? orders_of(*account) : or_trouble<account_orders>{};
     for (auto const& each : orders ? orders->all : std::vector<own_order>{}) {
-      if (!is_among(each.number, number) && is_for_them(each) && is_wanted(each)) {
+      if (!is_among(each.number, own.number) && is_for_them(each) && is_wanted(each) &&
+          std::ranges::find_first_of(people, served_by(each)) != people.end()) {
         return each;
       }
     }
@@ -317,14 +315,15 @@ std::optional<own_order> order_once::another_than(std::string const& number) con
 
 // Accounts do not know of each other's orders. Of two machines the one with the later order gives
 // it back at once; the other one waits for that, and does so itself where nobody else did.
-bool order_once::is_one_too_many(signed_account& account, std::string const& number) {
+bool order_once::is_one_too_many(signed_account& account, own_order const& own) {
   if (with_.accounts.size() < 2) {
     return false;  // hosts let nobody order twice before they have paid
   }
-  auto other = another_than(number);
+  auto const& number = own.number;
+  auto other = another_than(own);
   if (other && !other->is_paid && number < other->number) {
     with_.waiting.wait(kOthersGiveBack);
-    other = another_than(number);
+    other = another_than(own);
   }
   if (!other) {
     return false;
@@ -337,7 +336,13 @@ bool order_once::is_one_too_many(signed_account& account, std::string const& num
                             fmt::format("订单 {} 与订单 {} 重复", number, other->number),
                             fmt::format("Order {} duplicates order {}", number, other->number),
                             gone.has_value())});
-  take_found(account, *other, "", false);
+  if (gone) {
+    with_.records.end_asking(with_.wish.name);
+  }
+  take_order(*other, false);
+  if (!gone && is_for_them(own)) {
+    take_order(own, true);
+  }
   return true;
 }
 
@@ -385,7 +390,11 @@ std::optional<order_once::buyer> order_once::find_buyer() {
     }
     auto chosen = choose_passengers(with_.wish.people, account->people());
     if (chosen) {
-      return buyer{account, *std::move(chosen)};
+      auto out = buyer{account, {}};
+      for (auto const position : party().left()) {
+        out.passengers.push_back(chosen->at(position));
+      }
+      return out;
     }
     why = {trouble_kind::refused, std::move(chosen).error().said};
   }
@@ -425,15 +434,17 @@ order_once::outcome order_once::ask(found_seats const& found) {
   }
   if (!wish.is_dry && !wish.train.parts.empty()) {
     read_orders(with_.so_far());  // are both trains in it?
-    if (has_sold_a_part_ || with_.so_far().asked.empty()) {
+    if (has_sold_a_part_ || with_.so_far().asked.empty() ||
+        party().left().size() != by->passengers.size()) {
       return outcome::done;
     }
   }
   if (wish.is_dry) {
     with_.records.finish(with_.wish.name, job_state::told, "");
     with_.note(log_step::tried, journey_text(wish));
-  } else if (!is_one_too_many(*account, *made)) {
-    ordered(details_of(*account, *made), journey_text(wish), names_of(wish.people));
+  } else if (auto const order = details_of(*account, *made, wish);
+             !is_one_too_many(*account, order)) {
+    take_order(order, true, &wish);
   }
   return outcome::done;
 }
@@ -523,43 +534,23 @@ void order_once::take_lasting_refusal(order_wish const& wish, std::string const&
   }
 }
 
-// Only the number, if the server does not list the order now.
-own_order order_once::details_of(signed_account& account, std::string const& number) const {
+// Only the number and passengers, if the server does not list the order now.
+own_order order_once::details_of(signed_account& account,
+                                 std::string const& number,
+                                 order_wish const& wish) const {
   auto const unpaid = account
                           .act<account_orders>(
                               [this](wire_session& as) { return unpaid_orders(as, with_.waiting); })
                           .value_or(account_orders{});
-  auto const found = std::ranges::find(unpaid.all, number, &own_order::number);
-  return found != unpaid.all.end()
-             ? *found
-             : own_order{.number = number, .rides = {}, .people = {}, .reference = number};
-}
-
-// Told first: whoever does not hear of it does not pay. A crash between the two tells it twice.
-void order_once::ordered(own_order const& order,
-                         std::string const& journey,
-                         std::string const& people) {
-  auto facts = payment_facts(order);
-  facts.insert({{"job", with_.wish.name},
-                {"journey", journey},
-                {"people", people},
-                {"url", with_.line.order_url(order.number)},
-                {"host", with_.line.name()}});
-  with_.tell({.what = event::ordered, .facts = std::move(facts)});
-  with_.records.finish(with_.wish.name, job_state::ordered, first_number_of(order));
-  with_.note(log_step::ordered, payment_message(order, journey));
-  tidy_up();
-}
-
-void order_once::owned(own_order const& order) {
-  with_.tell({.what = event::over,
-              .facts = {{"job", with_.wish.name},
-                        {"journey", rides_text(order)},
-                        {"why", coded_message("already_paid", "订单已支付：" + order.reference,
-                                              "Already paid: " + order.reference)}}});
-  with_.records.finish(with_.wish.name, job_state::ordered, first_number_of(order));
-  with_.note(log_step::owned, fmt::format("{} ({})", ticket_text(order), order.reference));
-  tidy_up();
+  if (auto const found = std::ranges::find(unpaid.all, number, &own_order::number);
+      found != unpaid.all.end()) {
+    return *found;
+  }
+  auto out = own_order{.number = number, .rides = {}, .people = {}, .reference = number};
+  for (auto const& who : wish.people) {
+    out.passengers.push_back({who.name, who.document});
+  }
+  return out;
 }
 
 void order_once::tidy_up() {

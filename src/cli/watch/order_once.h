@@ -10,6 +10,7 @@
 #include "cli/watch/best_seat.h"
 #include "cli/watch/blocked_accounts.h"
 #include "cli/watch/job_means.h"
+#include "cli/watch/job_party.h"
 #include "cli/watch/wire_order.h"
 
 namespace chepiao::upstream {
@@ -23,7 +24,7 @@ struct found_seats {
   std::string rides = {};  // where one gets on and off, when the ticket is for more
 };
 
-// Sees to it that a job gets one order, also where another machine looks for the same. The
+// Sees to it that each passenger gets one ticket, also where another machine looks for it. The
 // accounts' orders are read before anything is asked for, and what is asked for is written down; a
 // host that said nothing of an order may still be busy with it for minutes. Two machines may ask at
 // the same moment, by two accounts: of their orders one is given back. A journey with a change is
@@ -32,8 +33,8 @@ class order_once {
  public:
   explicit order_once(job_means const& with) : with_{with}, troubles_{with} {}
 
-  // False: there is an order, or one may still come of what was asked for. `names`: of the stations
-  // as the files call them.
+  // False: everybody has an order, or one may still come of what was asked for. `names`: of the
+  // stations as the files call them.
   bool may_ask(std::map<std::string, std::string> const& names);
   // False: no account that is signed in can order for the job's people. The job is stopped once all
   // accounts are signed in and none can.
@@ -69,12 +70,11 @@ class order_once {
   std::optional<own_order> wanted_of(account_orders const&,
                                      std::string const& asked,
                                      bool is_asked) const;
-  bool is_for_them(own_order const&) const;
-  bool is_of_a_namesake(own_passenger const&) const;
   bool is_on_a_wanted_day(own_ride const&) const;
   bool is_wanted(own_order const&) const;
-  std::optional<own_order> another_than(std::string const& number) const;
-  bool is_one_too_many(signed_account&, std::string const& number);
+  std::optional<own_order> another_than(own_order const&) const;
+  bool is_one_too_many(signed_account&, own_order const&);
+  bool take_all_found(signed_account&, account_orders const&);
   void take_found(signed_account&, own_order const&, std::string const& asked, bool is_one_queued);
   void give_back(signed_account&, own_order const&, std::string const& asked);
   void look_after_place(job_record const&);
@@ -83,15 +83,25 @@ class order_once {
   signed_account* named(std::string const& account) const;
   struct buyer {
     signed_account* account = nullptr;
-    std::vector<listed_person> passengers;  // all of the job's
+    std::vector<listed_person> passengers;  // those who have no ticket
   };
   std::optional<buyer> find_buyer();
   order_wish wish_by(buyer const&, found_seats const&) const;
   void take_lasting_refusal(order_wish const&, std::string const& said);
   or_trouble<std::string> place(signed_account&, order_wish const&);
   outcome take_refusal(signed_account&, order_wish const&, trouble const&);
-  own_order details_of(signed_account&, std::string const& number) const;
-  void ordered(own_order const&, std::string const& journey, std::string const& people);
+  own_order details_of(signed_account&, std::string const& number, order_wish const&) const;
+
+  // order_party.cc
+  job_party party() const { return {with_.wish, with_.records}; }
+  bool may_be_holder(std::size_t position, own_passenger const&) const;
+  std::vector<std::size_t> served_by(own_order const&) const;
+  bool is_for_them(own_order const&) const;
+  bool follow_others(std::vector<own_order> const& listed, bool is_complete);
+  bool has_outdated_place(job_record const&) const;
+  void store_party(job_party const&, bool ends_asking);
+  void take_order(own_order const&, bool is_own, order_wish const* placed = nullptr);
+  void notify_to_pay(own_order const&, std::map<std::string, std::string> facts);
   void owned(own_order const&);
 
   job_means const& with_;
@@ -104,6 +114,7 @@ class order_once {
   std::optional<instant> read_at_ = {};        // when an account's orders were
   instant all_read_at_{};                      // those of all that are signed in
   std::vector<own_order> theirs_;              // of that reading
+  std::set<std::string> missing_;              // others' orders that the last reading did not list
   std::set<service_day> ruled_out_;
   bool has_sold_a_part_ = false;
   bool is_part_told_ = false;  // that it could not be given back

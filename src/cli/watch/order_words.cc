@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <utility>
 
 #include <fmt/format.h>
@@ -22,6 +23,22 @@ std::string journey_text(order_wish const& wish) {
   return fmt::format("{} {} – {}{}, {} {}, {}", wish.train.number, wish.from, wish.to,
                      wish.rides.empty() ? "" : " (" + wish.rides + ")", to_text(wish.day),
                      wish.train.leaves_text, wish.seat->chinese);
+}
+
+std::string time_of_day_text(int minutes) {
+  constexpr auto kHour = 60;
+  constexpr auto kDay = 24 * kHour;
+  auto const of_day = (minutes % kDay + kDay) % kDay;
+  return fmt::format("{:02}:{:02}", of_day / kHour, of_day % kHour);
+}
+
+std::map<std::string, std::string> delay_facts(train_row const& train) {
+  if (train.delay == 0) {
+    return {};
+  }
+  return {{train.delay > 0 ? "delay" : "early", std::to_string(std::abs(train.delay))},
+          {"departs", time_of_day_text(train.leaves + train.delay)},
+          {"arrives", time_of_day_text(train.leaves + train.delay + train.takes)}};
 }
 
 std::string asked_text(order_wish const& wish) {

@@ -17,6 +17,10 @@ inline constexpr auto kAnd = std::string_view{" + "};
 std::string names_of(std::vector<listed_person> const&);
 std::string journey_text(order_wish const&);
 std::string rides_text(own_order const&);
+// The time of day of minutes that may be outside the day: "16:10".
+std::string time_of_day_text(int minutes);
+// The facts of a notification about a late or early train; none if it is on time.
+std::map<std::string, std::string> delay_facts(train_row const&);
 // "G1 2026-12-24", with a change "G1 2026-12-24 + G3 2026-12-24".
 std::string asked_text(order_wish const&);
 // The names that a search may list a ticket's train under: a ticket for "K101/K104" is one for

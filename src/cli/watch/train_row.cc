@@ -44,6 +44,17 @@ std::optional<int> minutes_in(std::string_view text) {
              : std::nullopt;
 }
 
+// "delay:25" or "early:5".
+int delay_in(std::string_view cell) {
+  constexpr auto kDelayMax = 100'000;
+  auto const kind = take_field(cell, ':');
+  auto const minutes = std::min(parse_non_negative(cell).value_or(0), kDelayMax);
+  if (kind == "early") {
+    return -minutes;
+  }
+  return kind == "delay" ? minutes : 0;
+}
+
 // Anything but a number, "有" or nothing means that there are none, whatever the reason.
 std::optional<int> count_in(std::string_view cell) {
   if (cell.empty()) {
@@ -143,7 +154,8 @@ std::optional<train_row> read_train_row(std::string_view line) {
                        .seats = {}};
   out.other_numbers = other_numbers_of(
       out.number, out.id, f.size() > kAllNumbersAt ? f[kAllNumbersAt] : std::string_view{});
-  out.is_delayed = f.size() > kDelayAt && f[kDelayAt].starts_with("delay:");
+  out.delay = f.size() > kDelayAt ? delay_in(f[kDelayAt]) : 0;
+  out.is_cancelled = f[1].contains("停运");
   auto const prices = f.size() > kPricesAt ? f[kPricesAt] : std::string_view{};
   out.seats = read_seats([&](seat_kind const& kind) { return std::string{f[kind.field]}; }, prices);
   return out;

@@ -48,7 +48,8 @@ struct train_row {
   std::vector<train_part> parts = {};  // of a journey with a change; else none
   std::string purpose = "ADULT";       // for whom the seats are: "0X00" students
   std::vector<std::string> other_numbers = {};  // of the same run
-  bool is_delayed = false;                      // only chepiao servers say so
+  int delay = 0;  // minutes, negative if it is early; only chepiao servers say so
+  bool is_cancelled = false;
 };
 
 // Nothing for a line of another form.

@@ -287,7 +287,7 @@ wanted_journey read_job(toml_reader const& e) {
                 "people",     "fewest",      "classes",      "seats",       "trains",
                 "not_trains", "leaves_from", "leaves_until", "minutes_max", "price_max",
                 "begins",     "only_tell",   "dry",          "waitlist",    "longer",
-                "changes",    "group",       "upgrade"});
+                "changes",    "group",       "upgrade",      "arrives_by"});
   auto out = wanted_journey{.name = e.text("name"),
                             .accounts = e.texts("accounts"),
                             .days = read_days(e),
@@ -312,6 +312,9 @@ wanted_journey read_job(toml_reader const& e) {
                             .may_wait = e.get("waitlist", false),
                             .group = e.text("group"),
                             .upgrade = e.text("upgrade")};
+  if (e.has("arrives_by")) {
+    out.arrives_by = read_clock(e, "arrives_by", 0);
+  }
   if (!out.upgrade.empty() && out.upgrade != "notify" && out.upgrade != "change") {
     reject(e, "'upgrade' 应为 notify 或 change", "'upgrade' must be notify or change");
   }

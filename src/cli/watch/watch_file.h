@@ -70,8 +70,9 @@ struct wanted_journey {
   std::string group;           // once one of a group is ordered, the others end
   // What to do about a better train or class once it has a ticket: "notify", "change" or nothing.
   std::string upgrade = {};
+  std::optional<int> arrives_by = {};  // minutes of the day
 
-  departure_window window() const { return {leaves_from, leaves_until}; }
+  departure_window window() const { return {leaves_from, leaves_until, arrives_by}; }
   std::vector<service_day> boarding_days() const { return window().boarding_days(days); }
 };
 

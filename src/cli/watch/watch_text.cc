@@ -77,6 +77,7 @@ toml::table table_of(wanted_journey const& job) {
   put(out, "not_trains", job.not_trains);
   put_clock(out, "leaves_from", job.leaves_from, 0);
   put_clock(out, "leaves_until", job.leaves_until, kDay);
+  put_clock(out, "arrives_by", job.arrives_by.value_or(-1), -1);
   for (auto const& [key, value] :
        {std::pair{"minutes_max", static_cast<std::int64_t>(job.minutes_max)},
         {"fewest", static_cast<std::int64_t>(job.fewest)}}) {

@@ -635,6 +635,122 @@ TEST_F(watched_journey, is_ordered_once_more_when_its_owner_wants_that) {
   EXPECT_EQ(so_far().order, "E2");
 }
 
+class journey_of_two : public watched_journey {
+ protected:
+  journey_of_two() {
+    host.passengers = R"([{"passenger_name":"张三","passenger_type":"1"},)"
+                      R"({"passenger_name":"李四","passenger_type":"1"}])";
+    wish.people = {{"张三", ""}, {"李四", ""}};
+  }
+  // "张三 李四|李四"
+  std::string ordered_for() const {
+    auto out = std::vector<std::string>{};
+    for (auto const& each : host.orders) {
+      out.push_back(fmt::format("{}", fmt::join(each.people, " ")));
+    }
+    return fmt::format("{}", fmt::join(out, "|"));
+  }
+};
+
+TEST_F(journey_of_two, is_ordered_for_the_second_when_the_first_has_a_ticket) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true});
+  EXPECT_TRUE(looks());
+  EXPECT_TRUE(has_logged("passenger 2 still has no ticket"));
+  EXPECT_FALSE(has_logged("李四"));
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(ordered_for(), "张三|李四");
+  EXPECT_EQ(so_far().order, "E9 + E1");
+}
+
+TEST_F(journey_of_two, buys_the_second_no_second_ticket) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true, .people = {"李四"}});
+  host.seats = 5;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(ordered_for(), "李四|张三");
+}
+
+TEST_F(journey_of_two, goes_on_after_a_partial_order_a_pause_and_a_crash) {
+  wish.fewest = 1;
+  host.seats = 1;
+  host.loses_answers = true;
+  EXPECT_TRUE(looks(3));
+  EXPECT_EQ(so_far().order, "E1");
+  host.orders.front().is_paid = true;
+  EXPECT_TRUE(records->stop("home"));
+  EXPECT_TRUE(records->restart("home"));
+  start();
+  host.seats = 5;
+  EXPECT_FALSE(looks(3));
+  EXPECT_EQ(ordered_for(), "张三|李四");
+}
+
+TEST_F(journey_of_two, does_not_order_again_when_its_own_hold_expires) {
+  wish.fewest = 1;
+  host.seats = 1;
+  EXPECT_TRUE(looks());
+  host.orders.clear();
+  host.seats = 5;
+  EXPECT_FALSE(looks(3));
+  EXPECT_EQ(ordered_for(), "李四");
+}
+
+TEST_F(journey_of_two, is_for_both_again_when_another_hold_expires) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30"});
+  EXPECT_TRUE(looks());
+  host.orders.clear();
+  waiting.wait(seconds{20});
+  host.seats = 5;
+  EXPECT_FALSE(looks(4));
+  EXPECT_EQ(ordered_for(), "张三 李四");
+}
+
+TEST_F(journey_of_two, gives_up_a_waitlist_place_that_includes_who_has_a_ticket_now) {
+  wish.fewest = 1;
+  wish.may_wait = host.has_waitlist = true;
+  EXPECT_TRUE(looks());
+  ASSERT_EQ(host.waiting.size(), 1);
+  host.seats = 1;
+  EXPECT_TRUE(looks(2));
+  EXPECT_EQ(ordered_for(), "张三");
+  EXPECT_TRUE(host.waiting.empty());
+}
+
+TEST_F(journey_of_two, ends_its_group_with_a_partial_order) {
+  wish.fewest = 1;
+  wish.group = "visit";
+  start();
+  records->take_up("other", "visit");
+  host.seats = 1;
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(records->is_served("other", "visit"));
+}
+
+TEST_F(watched_journey, is_judged_by_expected_times) {
+  wish.leaves_from = 7 * 60;
+  wish.leaves_until = 10 * 60;
+  host.seats = 1;
+  host.delay = "delay:430";
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(has_logged("430 minutes late, and expected to leave at 16:10"));
+  EXPECT_TRUE(has_logged("[trains_late]"));
+  EXPECT_FALSE(has_logged("[leaves_from]"));
+  host.delay = "delay:30";
+  wish.arrives_by = 18 * 60;
+  EXPECT_TRUE(looks()) << "it arrives at 18:10";
+  host.delay = "delay:20";
+  EXPECT_FALSE(looks());
+  EXPECT_TRUE(has_logged("20 minutes late"));
+}
+
+TEST_F(watched_journey, says_that_its_only_train_is_cancelled) {
+  EXPECT_TRUE(looks());
+  host.is_cancelled = true;
+  EXPECT_TRUE(looks(3));
+  EXPECT_TRUE(has_logged("[trains_cancelled]"));
+  EXPECT_EQ(std::ranges::count(told, event::trouble), 1);
+}
+
 TEST_F(watched_journey, waits_in_line_and_looks_on) {
   wish.may_wait = true;
   host.has_waitlist = true;

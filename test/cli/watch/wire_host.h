@@ -56,6 +56,7 @@ class wire_host final : public outbound::caller {
     std::vector<std::string> trains = {"G1"};
     std::string to = "深圳北";
     std::string document = {};
+    std::vector<std::string> people = {"张三"};
   };
   int seats = 0;              // really
   int shown = 0;              // beyond them: phantoms
@@ -75,6 +76,8 @@ class wire_host final : public outbound::caller {
   instant opens{};         // speaks of no trains before
   std::string station = "北京南";
   std::string leaves = "09:00";
+  std::string delay;  // as chepiao lists it: "delay:25"
+  bool is_cancelled = false;
   std::string refusal;  // of every order
   std::string passengers =
       R"([{"passenger_name":"张三","passenger_id_type_code":"1","passenger_id_no":"1101***********011",)"
@@ -148,7 +151,7 @@ class wire_host final : public outbound::caller {
                       : form.at("purpose_codes") == kForStudents ? for_students
                                                                  : seats + shown;
     f[0] = "se%63ret";
-    f[1] = "预订";
+    f[1] = is_cancelled ? "列车停运" : "预订";
     f[2] = "24000000G10L";
     f[3] = "G1";
     f[4] = f[6] = station == "清河" ? "QIP" : "BJP";
@@ -163,17 +166,20 @@ class wire_host final : public outbound::caller {
     f[31] = "无";
     f[37] = has_waitlist ? "1" : "0";
     f[39] = "M087800000O049400005";
+    f[50] = delay;
     return fmt::format("{}", fmt::join(f, "|"));
   }
 
   std::string order_json(order const& o) const {
     auto tickets = std::vector<std::string>{};
     for (auto const& train : o.trains) {
-      tickets.push_back(fmt::format(
-          R"({{"stationTrainDTO":{{"station_train_code":"{}","from_station_name":"{}","to_station_name":"{}"}},)"
-          R"("seat_type_name":"二等座","passengerDTO":{{"passenger_name":"张三","passenger_id_no":"{}"}},"start_train_date_page":"{} {}","ticket_status_name":"{}"}})",
-          train, train == "G9" ? "武汉" : station, train == "G7" ? "武汉" : o.to, o.document, o.day,
-          train == "G9" ? "13:00" : leaves, o.is_paid ? "已支付" : "待支付"));
+      for (auto const& name : o.people) {
+        tickets.push_back(fmt::format(
+            R"({{"stationTrainDTO":{{"station_train_code":"{}","from_station_name":"{}","to_station_name":"{}"}},)"
+            R"("seat_type_name":"二等座","passengerDTO":{{"passenger_name":"{}","passenger_id_no":"{}"}},"start_train_date_page":"{} {}","ticket_status_name":"{}"}})",
+            train, train == "G9" ? "武汉" : station, train == "G7" ? "武汉" : o.to, name,
+            o.document, o.day, train == "G9" ? "13:00" : leaves, o.is_paid ? "已支付" : "待支付"));
+      }
     }
     return fmt::format(R"({{"sequence_no":"{}","tickets":[{}]}})", o.number,
                        fmt::join(tickets, ","));
@@ -334,7 +340,7 @@ class wire_host final : public outbound::caller {
       places = form.at("choose_seats") + ' ' + form.at("seatDetailType");
       return !is_read ? data(R"({"submitStatus":false,"errMsg":"验证码错误"})")
              : path.ends_with("confirmLCForQueue") ? confirm_change(form)
-                                                   : confirm();
+                                                   : confirm(form.at("passengerTicketStr"));
     }
     if (path.ends_with("cancelNoCompleteMyOrder")) {
       auto const number = form.at("sequence_no");
@@ -353,7 +359,7 @@ class wire_host final : public outbound::caller {
     return data(fmt::format(R"({{"OrderDTODataList":{}}})", orders_json(true)));
   }
 
-  told confirm() {
+  told confirm(std::string const& tickets) {
     if (!refusal.empty()) {
       return data(fmt::format(R"({{"submitStatus":false,"errMsg":"{}"}})", refusal));
     }
@@ -361,8 +367,12 @@ class wire_host final : public outbound::caller {
     if (left == 0) {
       return data(R"({"submitStatus":false,"errMsg":"余票不足！"})");
     }
-    --left;
-    return ordered({"G1"});
+    auto people = std::vector<std::string>{"张三", "李四"};
+    std::erase_if(people, [&](std::string const& name) { return !tickets.contains(name); });
+    left -= static_cast<int>(people.size());
+    auto out = ordered({"G1"});
+    orders.back().people = std::move(people);
+    return out;
   }
 
   told confirm_change(fields const& form) {

@@ -70,7 +70,7 @@ password = "${consolePassword}"
     })
     const proxy = process.env.VITE_URL && (await serveLivePage(process.env.VITE_URL, clientUrl))
     cleanups.push(webhook.close, () => proxy?.close?.())
-    return { url: proxy ? proxy.url : clientUrl, shop, webhook: { url: webhook.url, delivered }, stopClient, stop }
+    return { url: proxy ? proxy.url : clientUrl, folder, shop, webhook: { url: webhook.url, delivered }, stopClient, stop }
   } catch (error) {
     await stop()
     throw error

@@ -64,6 +64,7 @@ export const api = {
   addJob: (job: JobSettings): Promise<void> => call('POST', '/api/jobs', job),
   updateJob: (job: JobSettings, version: string): Promise<void> => call('PUT', item('jobs', job.name), job, { version }),
   deleteJob: (name: string, version: string): Promise<void> => call('DELETE', item('jobs', name), undefined, { version }),
+  takeOverJob: (name: string): Promise<void> => call('POST', `${item('jobs', name)}/take_over`),
   pauseJob: (name: string): Promise<unknown> => call('POST', `${item('jobs', name)}/stop`),
   resumeJob: (name: string): Promise<unknown> => call('POST', `${item('jobs', name)}/restart`),
 

@@ -36,6 +36,8 @@ export interface LogLine {
   // The name of a job or an account.
   about: string
   step: string
+  // Begins with a code in brackets, if it has one.
+  text?: string
   message: Localized
 }
 
@@ -63,6 +65,7 @@ export interface JobSettings extends Partial<Record<JobFlag, boolean>> {
   not_trains?: string[]
   leaves_from?: string
   leaves_until?: string
+  arrives_by?: string
   minutes_max?: number
   price_max?: number
   fewest?: number
@@ -83,6 +86,8 @@ export interface Job {
   pay_url: string | null
   waitlist_url: string | null
   people: string[]
+  // Those without a ticket, once somebody has one.
+  left: string[]
   classes: Localized[]
   wish: JobSettings
   can_change: boolean

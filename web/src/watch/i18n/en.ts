@@ -73,7 +73,10 @@ export default {
       gone: 'This order has expired, been cancelled or refunded, or the trip is over.',
       waitlisted: 'Waitlist request sent. It counts once you have paid the deposit.',
     },
+    arrivingBy: 'arriving by {time}',
+    left: 'No ticket yet: {names}',
     action: {
+      takeOver: 'Move and edit',
       keep: 'Stop searching',
       pause: 'Pause',
       resume: 'Resume',
@@ -82,6 +85,8 @@ export default {
     confirm: {
       pauseHeading: 'Pause and leave the waitlist?',
       pause: 'Pausing cancels the waitlist request, so you lose your place.',
+      takeOverHeading: 'Edit this job here?',
+      takeOver: 'It shares a file with other settings, as imported jobs do. It moves to a file of its own and keeps running; the rest of the file stays.',
       againHeading: 'Search again?',
       again: 'This job already has an order. It may place a second one; the first is not affected.',
       delete: 'The job stops searching and leaves any waitlist. Orders it has placed are not affected.',
@@ -153,6 +158,7 @@ export default {
     moreOptions: 'More options',
     leaves_from: 'Earliest departure',
     leaves_until: 'Latest departure',
+    arrives_by: 'Latest arrival',
     minutesMax: 'Longest journey (minutes)',
     minutesInvalid: 'Enter whole minutes, such as 400',
     priceMax: 'Highest fare per adult',

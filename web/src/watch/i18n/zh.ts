@@ -73,7 +73,10 @@ export default {
       gone: '此订单可能已超时、已取消、已退票或已出行。',
       waitlisted: '已提交候补。支付预付款后候补才会生效。',
     },
+    arrivingBy: '{time} 前到达',
+    left: '尚无车票：{names}',
     action: {
+      takeOver: '移出并编辑',
       keep: '不再寻找',
       pause: '暂停',
       resume: '继续',
@@ -82,6 +85,8 @@ export default {
     confirm: {
       pauseHeading: '暂停并退出候补？',
       pause: '暂停任务会取消候补订单，您将失去当前的排队位置。',
+      takeOverHeading: '在这里编辑此任务？',
+      takeOver: '此任务与其他设置写在同一个文件中（导入的任务就是这样）。它将移到单独的文件并继续运行，原文件的其余内容不变。',
       againHeading: '重新抢票？',
       again: '此任务已有订单。重新抢票可能再下一单，原订单不受影响。',
       delete: '任务将停止查询并退出候补。已下的订单不受影响。',
@@ -153,6 +158,7 @@ export default {
     moreOptions: '更多选项',
     leaves_from: '最早发车时间',
     leaves_until: '最晚发车时间',
+    arrives_by: '最晚到达时间',
     minutesMax: '最长历时（分钟）',
     minutesInvalid: '请输入整数分钟，如 400',
     priceMax: '每位成人最高票价',
@@ -318,7 +324,7 @@ export default {
       change_unpaid: '改签待补差价',
       changed: '已改签',
       upgrade_ended: '不再寻找更好的车票',
-      owned: '已有车票，不再下单',
+      owned: '已有车票',
     },
   },
 }

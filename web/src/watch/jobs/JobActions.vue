@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
 import { ApiError } from '@/api/problem'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import UiButton from '@/ui/UiButton.vue'
@@ -12,11 +13,12 @@ import ConfirmDialog from '../ui/ConfirmDialog.vue'
 
 const { job } = defineProps<{ job: Job }>()
 const { t } = useI18n()
+const router = useRouter()
 
-const confirming = ref<'pause' | 'again' | 'delete'>()
+const confirming = ref<'pause' | 'again' | 'delete' | 'takeOver'>()
 const toggleName = computed(() => {
   if (job.is_upgrading) return 'keep'
-  return job.state === 'looking' ? 'pause' : job.state === 'stopped' && !job.order ? 'resume' : 'again'
+  return job.state === 'looking' ? 'pause' : job.state === 'stopped' ? 'resume' : 'again'
 })
 
 async function toggle(): Promise<void> {
@@ -41,9 +43,18 @@ async function remove(): Promise<void> {
   await untilApplied(({ jobs }) => !jobs.some((each) => each.name === name))
 }
 
+async function takeOver(): Promise<void> {
+  const { name } = job
+  await api.takeOverJob(name)
+  await untilApplied(({ jobs }) => jobs.some((each) => each.name === name && each.can_change))
+  await router.push({ path: '/job', query: { name } })
+}
+
+const actions = { pause: toggle, again: toggle, delete: remove, takeOver }
+
 const { run, pending, problem } = useAsyncAction(async () => {
   if (job.state === 'looking' && job.waiting) confirming.value = 'pause'
-  else if (job.state !== 'looking' && job.order && !job.is_upgrading) confirming.value = 'again'
+  else if (job.state === 'ordered' && !job.is_upgrading) confirming.value = 'again'
   else await toggle()
 })
 </script>
@@ -56,13 +67,13 @@ const { run, pending, problem } = useAsyncAction(async () => {
       <RouterLink :to="{ path: '/job', query: { name: job.name } }" class="link-button">{{ $t('w.form.edit') }}</RouterLink>
       <UiButton @click="askToDelete()">{{ $t('w.form.delete') }}</UiButton>
     </template>
-    <p v-else class="text-sm text-muted">{{ $t('w.form.sharedFile') }}</p>
+    <UiButton v-else @click="confirming = 'takeOver'">{{ $t('w.form.edit') }}</UiButton>
     <ConfirmDialog
       v-if="confirming"
       :heading="confirming === 'delete' ? $t('w.form.deleteHeading', { name: job.name }) : $t(`w.jobs.confirm.${confirming}Heading`)"
       :text="$t(`w.jobs.confirm.${confirming}`)"
       :confirm="$t(confirming === 'delete' ? 'w.form.delete' : `w.jobs.action.${confirming}`)"
-      :action="confirming === 'delete' ? remove : toggle"
+      :action="actions[confirming]"
       @close="confirming = undefined"
     />
   </div>

@@ -20,13 +20,14 @@ const lastLine = computed(() => currentLine(job, order))
 const status = computed(() => jobStatus(job, order, accounts))
 
 const details = computed(() => {
-  const { dates, trains = [], leaves_from: from, leaves_until: until, only_tell, dry, begins } = job.wish
+  const { dates, trains = [], leaves_from: from, leaves_until: until, arrives_by: arrival, only_tell, dry, begins } = job.wish
   return [
     dates.map((day) => dayText(day)),
     classCodes(job).map((code) => t(`w.job.class.${code}`)),
     job.people,
     trains,
     from || until ? [`${from ?? '00:00'}–${until ?? '24:00'}`] : [],
+    arrival ? [t('w.jobs.arrivingBy', { time: arrival })] : [],
     only_tell ? [t('w.job.flag.only_tell')] : dry ? [t('w.job.flag.dry')] : [],
     begins && job.state === 'looking' ? [t('w.jobs.saleOpens', { time: instantText(begins, 'Asia/Shanghai') })] : [],
   ].filter((list) => list.length).map((list) => list.join(t('w.app.listSeparator'))).join(' · ')
@@ -43,8 +44,9 @@ const details = computed(() => {
       <p v-for="(way, index) in job.wish.ways" :key="index" class="text-xl font-semibold">
         <span class="inline-block">{{ placeName(stationOf(way.from)) }}</span> → <span class="inline-block">{{ placeName(stationOf(way.to)) }}</span>
       </p>
-      <p v-if="!job.order || job.is_upgrading || !order?.orders.length" class="mt-1 text-muted">{{ details }}</p>
+      <p v-if="job.state !== 'ordered' || job.is_upgrading || !order?.orders.length" class="mt-1 text-muted">{{ details }}</p>
     </div>
+    <p v-if="job.left.length" class="font-medium text-warn">{{ $t('w.jobs.left', { names: job.left.join($t('w.app.listSeparator')) }) }}</p>
     <p v-if="lastLine" class="text-[0.95rem]">
       <LocalTime :at="lastLine.at" class="me-2 text-muted" />
       <LogText :line="lastLine" />

@@ -32,7 +32,7 @@ const fewestOptions = computed(() => form.value.people.map((_, count) => ({ valu
       </button>
     </h2>
     <div v-if="isOpen" class="grid gap-4 px-4 pb-5 sm:grid-cols-2 sm:px-6">
-      <UiField v-for="key in ['leaves_from', 'leaves_until'] as const" :key="key" v-slot="{ id }" :label="$t(`w.job.${key}`)">
+      <UiField v-for="key in ['leaves_from', 'leaves_until', 'arrives_by'] as const" :key="key" v-slot="{ id }" :label="$t(`w.job.${key}`)">
         <input :id="id" v-model="form[key]" type="time" class="control" />
       </UiField>
       <UiTextField v-model="form.minutes_max" :label="$t('w.job.minutesMax')" :error="minutesError" autocomplete="off" />

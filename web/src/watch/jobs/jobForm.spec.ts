@@ -11,7 +11,7 @@ it('keeps every setting of a job that is opened and saved', () => {
   const wish: JobSettings = {
     name: 'home', ways: [{ from: '北京站', to: 'SHH' }], dates: ['2026-12-25', '2026-12-24'], classes: ['二等卧'],
     people: ['张三', { name: '王五', ticket: 'child', document_end: '11' }], accounts: ['mum'], seats: ['window', 'window'],
-    trains: ['G1', 'D*'], not_trains: ['G7'], leaves_from: '22:00', leaves_until: '02:00', minutes_max: 400, price_max: 553.5, fewest: 1,
+    trains: ['G1', 'D*'], not_trains: ['G7'], leaves_from: '22:00', leaves_until: '02:00', arrives_by: '09:00', minutes_max: 400, price_max: 553.5, fewest: 1,
     begins: '2026-12-10T09:00:00+08:00', group: 'new year',
     only_these_stations: true, waitlist: true, changes: true, longer: true, only_tell: true, dry: true,
   }

@@ -20,6 +20,7 @@ export interface JobForm {
   not_trains: string
   leaves_from: string
   leaves_until: string
+  arrives_by: string
   minutes_max: string
   price_max: string
   fewest: string
@@ -51,6 +52,7 @@ export function formOf(job: Job | undefined, firstDate: string, stationOf: (text
     not_trains: settings.not_trains?.join(', ') ?? '',
     leaves_from: settings.leaves_from ?? '',
     leaves_until: settings.leaves_until ?? '',
+    arrives_by: settings.arrives_by ?? '',
     minutes_max: String(settings.minutes_max ?? ''),
     price_max: String(settings.price_max ?? ''),
     fewest: String(settings.fewest ?? ''),
@@ -75,6 +77,7 @@ export function settingsOf(form: JobForm, name: string): JobSettings {
     not_trains: listOf(form.not_trains),
     leaves_from: form.leaves_from,
     leaves_until: form.leaves_until,
+    arrives_by: form.arrives_by,
     minutes_max: numberOf(form.minutes_max),
     price_max: numberOf(form.price_max),
     fewest: Number(form.fewest) < form.people.length && numberOf(form.fewest),

@@ -4,7 +4,7 @@ import type { Account, Job, JobOrder, LogLine } from '../types'
 type Status = [key: string, tone: 'good' | 'warn' | 'danger' | 'quiet']
 
 const stepsShown: Record<Job['state'], string[]> = {
-  looking: ['trouble', 'refused'],
+  looking: ['trouble', 'refused', 'begun'],
   ordered: ['upgrading', 'better_seen', 'changed', 'upgrade_ended'],
   told: ['seats_seen', 'tried'],
   stopped: ['stopped', 'trouble'],
@@ -14,7 +14,7 @@ const stepsShown: Record<Job['state'], string[]> = {
 // The last line of the log, if it explains the job's present state.
 export function currentLine(job: Job, order: JobOrder | undefined): LogLine | undefined {
   const line = job.log.at(-1)
-  if (!line?.message.en || (job.order && order?.status !== 'paid')) return undefined
+  if (!line?.message.en || (job.state === 'ordered' && order?.status !== 'paid') || line.text?.startsWith('[passengers_left]')) return undefined
   return stepsShown[job.state].includes(line.step) || (job.is_upgrading && line.step === 'trouble') ? line : undefined
 }
 

@@ -9,7 +9,7 @@ const colours: Record<string, string> = { ordered: 'text-rail', seats_seen: 'tex
 
 <template>
   <span class="min-w-0 wrap-anywhere">
-    <span class="me-2 font-medium" :class="colours[line.step]">{{ $t(`w.log.step.${line.step}`) }}</span>
+    <span v-if="line.step !== 'begun' || !line.message.en" class="me-2 font-medium" :class="colours[line.step]">{{ $t(`w.log.step.${line.step}`) }}</span>
     {{ line.message[locale] }}
   </span>
 </template>

@@ -1,0 +1,59 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/watch/assistant_records.h"
+#include "cli/watch/watch_file.h"
+
+namespace chepiao::upstream {
+
+// What serves each passenger of a job. It is stored by a keyed hash of the passenger, so it holds
+// no name and outlasts edits of the job.
+class job_party {
+ public:
+  enum class status : std::uint8_t {
+    waiting,
+    ordered,   // by this job, which orders once for each passenger whatever becomes of that order
+    pending,   // by another order, which is unpaid
+    ticketed,  // by another order
+  };
+  struct seat {
+    status has = status::waiting;
+    std::string order = {};
+    std::string train = {};   // its number, as the order lists it
+    std::string leaves = {};  // 2026-12-24 09:00
+    std::string place = {};   // the job's place on the waitlist then, which includes this passenger
+  };
+
+  job_party(wanted_journey const&, assistant_records const&);
+
+  std::vector<seat>& seats() { return seats_; }  // by position in the job
+  std::vector<seat> const& seats() const { return seats_; }
+  // The positions of those who have nothing.
+  std::vector<std::size_t> left() const;
+  bool has(status) const;
+  // An unpaid order may lapse, so a job that has ordered for the others waits for its payment.
+  bool is_served() const;
+  // Their numbers, joined by " + ".
+  std::string own_orders() const { return orders(true); }
+  std::string all_orders() const { return orders(false); }
+  std::string encode() const;
+
+ private:
+  std::string orders(bool only_own) const;
+
+  std::vector<std::string> keys_;
+  std::vector<seat> seats_;
+};
+
+// The job with only those passengers who have nothing.
+wanted_journey for_those_left(wanted_journey const&, job_party const&);
+// "张三、李四"
+std::string names_at(wanted_journey const&, std::vector<std::size_t> const& positions);
+// A log message that names by position whom the job goes on for.
+std::string those_left_message(job_party const&);
+
+}  // namespace chepiao::upstream
