@@ -630,7 +630,7 @@ schemas:
     description: A way to pay staff.
     required: [code, name, name_en]
     properties:
-      code: {type: string, description: "`cash`, `card` or one of the operator's."}
+      code: {type: string, description: "`cash`, `card` or one of the operator's. A refund can also go to `agency.funds`."}
       name: {type: string}
       name_en: {type: string}
 
@@ -994,7 +994,7 @@ schemas:
       in_shifts: {$ref: Money}
       agency_fares:
         $ref: Money
-        description: Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer.
+        description: Fares that agencies' tasks and resellers paid from their funds, less those credited back. The ledger books them as cash, but they pass through no drawer.
       outside_shifts: {$ref: Money}
       tender_corrections: {$ref: Money, description: The part of `outside_shifts` that corrects tenders of closed shifts.}
       outside_by_staff:

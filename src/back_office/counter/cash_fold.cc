@@ -10,6 +10,7 @@
 
 #include "back_office/counter/cash_movements.h"
 #include "platform/db/values.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao {
 namespace {
@@ -57,7 +58,7 @@ CREATE TABLE cash_closings(
 // LedgerAccount in proto/event.proto.
 constexpr auto kCounterAccount = std::uint8_t{7};
 
-// A task's payment id starts with its payer (agency/service/task_fares.cc). Any other is a hash.
+// An agency's payment id starts with its payer (sales/event/agency_payment.h). Any other is a hash.
 bool is_agency_fare(payment_begun const& e) {
   return e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff);
 }
@@ -124,7 +125,9 @@ class cash_fold final : public reporting_fold {
 
   void fold(order_recalled const& e, instant) {
     for (auto const& each : e.stand_ins) {
-      fill(add_payment_, to_text(each.payment), e.money, true, to_text(e.order), each.tender).run();
+      auto const is_agency = agency_kind_of(each.payment) == agency_payment_kind::stand_in;
+      auto const order = is_agency ? std::nullopt : std::optional{to_text(e.order)};
+      fill(add_payment_, to_text(each.payment), e.money, true, order, each.tender).run();
     }
   }
 

@@ -32,6 +32,11 @@ inline constexpr auto kCounter = std::to_array<refusal_row>({
      "This shift has reached its limit of corrections"},
     {"own_sale", 403, "不能更正本人收取的款项，请交由同事办理",
      "You cannot correct a payment that you took. Ask a colleague"},
+    {"reseller_suspended", 403, "您的售票已被暂停，请联系运营方。退票不受影响",
+     "Your sales are suspended. Ask the operator. You can still refund"},
+    {"paid_from_agency_funds", 409, "这笔票款由代理的账户支付，退款会自动退回该账户，不能另行支付",
+     "An agency's funds paid for this, and the refund goes back to them by itself. It cannot be "
+     "paid out in another way"},
 });
 
 inline constexpr auto unknown_shift = refusal_id{kCounter, "unknown_shift"};
@@ -45,6 +50,8 @@ inline constexpr auto not_own_sale = refusal_id{kCounter, "not_own_sale"};
 inline constexpr auto voucher_exceeds_fees = refusal_id{kCounter, "voucher_exceeds_fees"};
 inline constexpr auto too_many_transfers = refusal_id{kCounter, "too_many_transfers"};
 inline constexpr auto shift_not_closed = refusal_id{kCounter, "shift_not_closed"};
+inline constexpr auto paid_from_agency_funds = refusal_id{kCounter, "paid_from_agency_funds"};
+inline constexpr auto reseller_suspended = refusal_id{kCounter, "reseller_suspended"};
 inline constexpr auto own_shift = refusal_id{kCounter, "own_shift"};
 inline constexpr auto count_unchanged = refusal_id{kCounter, "count_unchanged"};
 inline constexpr auto too_many_corrections = refusal_id{kCounter, "too_many_corrections"};

@@ -15,6 +15,7 @@
 #include "back_office/reports/staff_sums.h"
 #include "back_office/reports/voucher_sums.h"
 #include "back_office/reports/waitlist_sums.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao::reports {
 namespace {
@@ -143,7 +144,7 @@ class sales_sums final : public reporting_fold {
     order.waits = {choice, static_cast<std::uint16_t>(e.passengers.size()), std::nullopt};
   }
 
-  // The payment of an agency's task is named after its payer: see agency/service/task_fares.cc.
+  // An agency's payment is named after its payer: see sales/event/agency_payment.h.
   void on(payment_begun const& e) {
     payments_.apply(e, now_);
     not_in_cash_ += e.tender.is_cash() ? minor_units{} : e.amount;
@@ -278,8 +279,11 @@ class sales_sums final : public reporting_fold {
     order.money = e.money;
     order.channel = e.channel;
     order.method = e.method;
-    if (e.method == payment_method::counter && e.stand_ins.empty()) {
-      if (e.channel == sales_channel::agency) order.method = kAgencyPrepaid;
+    auto const is_to_agency = [](refund_part const& each) {
+      return agency_kind_of(each.payment) == agency_payment_kind::stand_in;
+    };
+    if (e.method == payment_method::counter && std::ranges::all_of(e.stand_ins, is_to_agency)) {
+      if (e.channel == sales_channel::agency || !e.stand_ins.empty()) order.method = kAgencyPrepaid;
     } else if (e.method == payment_method::counter &&
                !std::ranges::max(e.stand_ins, {}, &refund_part::amount).tender.empty()) {
       order.method = kCounterTenders;

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "retail/order_notices/email_draft.h"
+#include "sales/event/tender_names.h"
 
 namespace chepiao::booking_mail {
 namespace {
@@ -14,6 +15,7 @@ std::string refund_source_label(draft const& d, funding_source const& source) {
   }
   if (source.method == payment_method::balance) return d.say("shop.order.refundTo.balance");
   if (source.method != payment_method::counter) return d.say("shop.order.refundTo.online");
+  if (source.is_tender(kAgencyFundsCode)) return d.say("shop.order.refundTo.agency");
   if (source.tender.is_cash()) return d.say("shop.order.refundTo.cash");
   return source.tender.name.empty() ? d.say("shop.order.refundTo.card") : source.tender.name;
 }
@@ -43,7 +45,12 @@ void add_refund_news(draft& d) {
   }
   // The last row of a table of amounts is shown as its sum.
   if (split.size() > 1) block.rows.push_back({d.say("email.payment.refund"), d.money(amount)});
-  if (has(payment_method::counter)) {
+  auto const to_agency = std::ranges::count_if(
+      split, [](funding_share const& each) { return each.source.is_tender(kAgencyFundsCode); });
+  if (to_agency > 0) d.add(d.say("email.payment.to_agency"));
+  if (std::ranges::count(split, payment_method::counter, [](funding_share const& each) {
+        return each.source.method;
+      }) > to_agency) {
     d.add(d.update.is_due_at_counter
               ? d.say("email.payment.at_counter", {{"reference", d.reference()}})
               : d.say("email.payment.paid_out"));

@@ -10,6 +10,9 @@ namespace chepiao {
 
 constexpr auto kCashCode = std::string_view{"cash"};
 constexpr auto kCardCode = std::string_view{"card"};
+// Names an agency's funds where a refund is shown. No payment records it, and no operator's tender
+// can have it.
+constexpr auto kAgencyFundsCode = std::string_view{"agency.funds"};
 
 // Whether the operator has named the tender with this stored code.
 constexpr bool is_operator_tender(std::string_view code) {
@@ -24,6 +27,7 @@ inline std::string_view public_code(counter_tender const& tender) {
 inline std::string_view tender_title(counter_tender const& tender, bool is_chinese) {
   if (tender.is_cash()) return is_chinese ? "现金" : "Cash";
   if (tender.code == kCardCode) return is_chinese ? "银行卡" : "Card";
+  if (tender.code == kAgencyFundsCode) return is_chinese ? "代理账户" : "Agency account";
   return tender.name.empty() ? tender.code : tender.name;
 }
 

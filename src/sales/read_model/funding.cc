@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sales/read_model/agency_funding.h"
+
 namespace chepiao {
 namespace {
 
@@ -110,7 +112,7 @@ std::vector<funding_share> refund_split(stored_booking const& booking,
 std::vector<funding_share> shares_by_source(refund_route const& route) {
   auto out = std::vector<funding_share>{};
   for (auto const& each : route) {
-    add_by_source(out, share_of(each));
+    add_by_source(out, shown_share_of(each));
   }
   return out;
 }

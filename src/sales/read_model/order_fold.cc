@@ -8,6 +8,8 @@
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "sales/event/tender_names.h"
+#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
 
 namespace chepiao {
@@ -38,7 +40,8 @@ void add_refund_shares(order_record& order,
                        std::vector<funding_share> const& recorded) {
   for (auto const& each : recorded) {
     order.funding = funding_of(order);
-    order.funding.left.push_back({each.source, minor_units{} - each.amount});
+    auto& taken = order.funding.left.emplace_back(each.source, minor_units{} - each.amount);
+    if (taken.source.is_tender(kAgencyFundsCode)) taken.source.tender = {};  // as it was recorded
   }
   for (auto const& each : recorded.empty() ? draw_funding(order, amount) : recorded) {
     order.funding.refunds.push_back({at, each});
@@ -111,6 +114,8 @@ order_fold::order_fold(sql::connection& db)
       insert_notice_{
           db.prepare("INSERT INTO notices (account, at, kind, order_id, other, amount, currency,"
                      " delay_s, fee_free) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")},
+      insert_compensation_{
+          db.prepare("INSERT INTO compensations (at, order_id, amount) VALUES (?, ?, ?)")},
       insert_closed_day_{db.prepare("INSERT INTO closed_days VALUES (?, ?)")},
       insert_recall_{db.prepare("INSERT INTO recalls VALUES (?, ?, ?)")},
       set_applied_{db.prepare("UPDATE applied SET seq = ?")},
@@ -153,7 +158,10 @@ std::uint64_t order_fold::applied_seq() {
 std::vector<funding_share> order_fold::shares_of(refund_route const& route) {
   auto out = std::vector<funding_share>{};
   for (auto const& part : route) {
-    auto& source = out.emplace_back(share_of(part)).source;
+    auto& source =
+        out.emplace_back(part.payment.high == last_recall_request_ ? share_of(part)
+                                                                   : shown_share_of(part))
+            .source;
     auto const order =
         part.tender.empty() ? std::nullopt : provider_.counter_order_of(part.payment);
     for (auto const id : order ? links_.orders_with(*order, 0) : std::vector<order_id>{}) {
@@ -183,6 +191,7 @@ order_record& order_fold::add_refund(instant at, auto const& e, minor_units fee)
 
 void order_fold::on(instant, order_recalled const& e) {
   fill(insert_recall_, e.number, e.request, e.digest).run();
+  last_recall_request_ = e.request;
   for (auto const& each : e.stand_ins) {
     provider_.on(payment_begun{.payment = each.payment,
                                .order = e.order,
@@ -352,6 +361,7 @@ void order_fold::on(instant at, tickets_compensated const& e) {
                                      .voucher = e.voucher,
                                      .refunded_to = e.refunded_to};
   add_amounts_to(add_refund(at, back, {}).compensated, e.tickets);
+  fill(insert_compensation_, at, key_of(e.order), e.amount()).run();
 }
 
 // One notice an order; whoever is left without a place hears what becomes of that later.

@@ -128,11 +128,14 @@ class order_fold {
   provider_fold provider_;
   route_fold routes_;
   sql::statement insert_notice_;
+  sql::statement insert_compensation_;
   sql::statement insert_closed_day_;
   sql::statement insert_recall_;
   sql::statement set_applied_;
   sql::statement get_applied_;
   bool is_committed_ = true;
+  // Earlier releases named a stand-in for cash after it, in the way of a task's payment.
+  std::uint64_t last_recall_request_ = 0;
 };
 
 }  // namespace chepiao

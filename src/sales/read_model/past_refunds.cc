@@ -7,6 +7,8 @@
 #include "catalog/fare/refusals.h"
 #include "platform/base/await_result.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/event/tender_names.h"
+#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
 
 namespace chepiao {
@@ -73,30 +75,59 @@ void add_provider_payments(order_store& orders,
   }
 }
 
-void add_sources(order_store& orders,
-                 stored_booking const& booking,
-                 bool is_prepaid,
-                 past_order& out) {
+instant last_paid_at(stored_booking const& booking, payment_method method) {
+  auto out = instant{};
+  for (auto const& line : booking.money) {
+    if (line.what == money_move::paid && line.method == method &&
+        method != payment_method::sandbox) {
+      out = line.at;
+    }
+  }
+  return out;
+}
+
+minor_units refunded_without_tender(stored_booking const& booking) {
+  auto sum = minor_units{};
+  for (auto const& order : booking.orders) {
+    for (auto const& [at, share] : order.funding.refunds) {
+      if (share.source.is_tender("") || share.source.is_tender(kAgencyFundsCode)) {
+        sum += share.amount;
+      }
+    }
+  }
+  return sum;
+}
+
+// The store counts agencies' funds as cash. If there were several payers, it may not know whose
+// money the earlier refunds took, so each is left what is certainly theirs. Returns that of the
+// real cash.
+minor_units add_agency_sources(order_store& orders,
+                               stored_booking const& booking,
+                               minor_units left,
+                               past_order& out) {
+  auto const refunded = refunded_without_tender(booking);
+  auto cash = left;
+  for (auto part : agency_payments_of(orders, booking)) {
+    cash = cash - part.amount;
+    part.amount = std::min(std::max(part.amount - refunded, minor_units{}), left);
+    left = left - part.amount;
+    out.sources.push_back({.left = std::move(part), .paid_at = booking.orders.front().created_at});
+  }
+  return std::max(cash, minor_units{});
+}
+
+void add_sources(order_store& orders, stored_booking const& booking, past_order& out) {
   for (auto [source, left] : funding_left(booking)) {
     if (is_provider(source.method)) {
       add_provider_payments(orders, booking, source.method, out);
       continue;
     }
-    // The fare of an agency's task is recorded as cash, but belongs to its prepaid funds.
-    if (is_prepaid && source.is_tender("")) {
-      left = left - sum_of_lines(booking, money_move::paid, booking.orders.front().order);
-      if (left <= minor_units{}) continue;
-    }
-    auto& added = out.sources.emplace_back(refund_source{.left = {.method = source.method,
-                                                                  .tender = source.tender.code,
-                                                                  .voucher = source.voucher,
-                                                                  .amount = left}});
-    for (auto const& line : booking.money) {
-      if (line.what == money_move::paid && line.method == source.method &&
-          source.method != payment_method::sandbox) {
-        added.paid_at = line.at;
-      }
-    }
+    if (source.is_tender("")) left = add_agency_sources(orders, booking, left, out);
+    out.sources.push_back({.left = {.method = source.method,
+                                    .tender = source.tender.code,
+                                    .voucher = source.voucher,
+                                    .amount = left},
+                           .paid_at = last_paid_at(booking, source.method)});
   }
 }
 
@@ -112,6 +143,10 @@ result<refund_past_order> command_for(order_store& orders,
     if (asked.refund.as_credit && orders.withdrawn_from(each.order) > minor_units{}) {
       return refuse(refusal_code::credit_not_available, "as_credit");
     }
+  }
+  // An order of an earlier release may lack its funding, and so the sources that say this.
+  if (asked.refund.as_credit && !agency_payments_of(orders, *booking).empty()) {
+    return refuse(refusal_code::credit_not_available, "as_credit");
   }
   auto out = asked.refund;
   if (out.of_fees) {
@@ -140,7 +175,7 @@ result<past_order> copy_of_past_order(order_store& orders,
   for (auto const& each : booking.orders) {
     if (was_paid(each)) past.booking.push_back(each.order);
   }
-  add_sources(orders, booking, asked.is_prepaid, past);
+  add_sources(orders, booking, past);
   if (asked.is_buyer_erased) {
     std::erase_if(past.sources, [](refund_source const& each) {
       return each.left.method == payment_method::balance;

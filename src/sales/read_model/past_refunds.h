@@ -17,7 +17,6 @@ struct past_refund_request {
   std::uint64_t digest = 0;
   sales_channel channel{};
   minor_units fees_given_as_vouchers{};  // of its booking
-  bool is_prepaid = false;               // an agency's funds paid its booking's first order
   bool is_buyer_erased = false;          // nobody could use their balance
   bool only_as_repeat = false;           // a new request is refused as not_refundable
 };

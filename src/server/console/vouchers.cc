@@ -3,6 +3,8 @@
 #include "server/v1/vouchers.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/records/fee_vouchers.h"
+#include "sales/command/counter_refusals.h"
+#include "server/endpoint/credit_access.h"
 
 #include <optional>
 #include <string>
@@ -38,6 +40,7 @@ result<order_id> claim_fees(request_context const& c,
   auto const id = TRY(booking_order_named(c, name, std::nullopt));
   auto const booking = TRY(load_booking(c, id, std::nullopt));
   if (booking.owner() == c.caller) return refuse(refusal_code::own_order);
+  if (is_paid_by_agency(c, booking.id())) return refuse(refusal_code::credit_not_available);
   if (!claim_fee_voucher(c.records, booking.id(), command.voucher, command.amount,
                          unreturnable_fees(c, booking))) {
     return refuse(refusal_code::voucher_exceeds_fees, "amount");

@@ -1,17 +1,16 @@
 #include "server/endpoint/booking_access.h"
 
 #include <algorithm>
-#include <iterator>
 #include <set>
 
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/reporting/reporting_store.h"
-#include "platform/base/await_result.h"
 #include "platform/text/typed_text.h"
 #include "sales/command/refusals.h"
 #include "sales/event/tender_names.h"
-#include "sales/journeys/journeys.h"
+#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
+#include "sales/read_model/whole_booking.h"
 #include "server/common/refusals.h"
 #include "server/endpoint/credit_access.h"
 #include "server/endpoint/order_access.h"
@@ -36,48 +35,14 @@ result<order_id> any_booking_with(request_context const& c, order_reference refe
   return refuse(is_current ? refusal_code::unknown_order : c.reporting.reason_for_lag());
 }
 
-// Adds what the engine has of this order's booking, if anything.
-result<void> add_live_orders(request_context const& c,
-                             order_id id,
-                             std::optional<sales_channel> channel,
-                             found_booking& out) {
-  auto live = await_result<booking_view>(
-      [&](auto done) { c.sales.find_booking(id, std::move(done), channel); });
-  if (live) {
-    std::ranges::move(live->orders, std::back_inserter(out.orders));
-    std::ranges::move(live->journeys, std::back_inserter(out.journeys));
-    if (live->actions) std::ranges::move(*live->actions, std::back_inserter(out.actions.value()));
-    out.no_credit = out.no_credit || live->no_credit;
-  } else if (live.error().code != refusal_code::unknown_order &&
-             live.error().code != refusal_code::storage_full) {
-    return std::unexpected{live.error()};
-  }
-  return {};
-}
-
-// Adds the orders that `out` lacks, with their journeys, and puts all into the store's sequence.
-void add_stored_orders(public_context const& c, stored_booking stored, found_booking& out) {
-  auto const sequence = contract::list_of(stored.orders, &stored_order::order);
+void add_stored_booking(public_context const& c, stored_booking stored, found_booking& out) {
   out.refunds = refunds_of(stored);
-  auto rest = std::vector<order_view>{};
-  for (auto& each : stored.orders) {
+  for (auto const& each : stored.orders) {
     for (auto const& paid : each.funding.left) {
       if (is_operator_tender(paid.source.tender.code)) out.no_credit = true;
     }
-    if (out.find(each.order) == nullptr) rest.push_back(view_of(std::move(each)));
   }
-  std::ranges::move(booking_journeys(rest, c.schedule, c.catalog.limits),
-                    std::back_inserter(out.journeys));
-  std::ranges::move(rest, std::back_inserter(out.orders));
-  std::ranges::stable_sort(out.orders, {}, [&](order_view const& each) {
-    return std::ranges::find(sequence, each.order);
-  });
-  std::ranges::stable_sort(out.journeys, {}, [](party_journey const& each) {
-    return each.legs.front().route.current().from.at;
-  });
-  for (auto& each : out.orders) {
-    if (each.replaces) each.replaces->booking = sequence.front();
-  }
+  add_stored_orders(std::move(stored.orders), c.schedule, c.catalog.limits, out);
   out.money = std::move(stored.money);
 }
 
@@ -110,18 +75,12 @@ result<found_booking> load_booking(request_context const& c,
                                    std::optional<sales_channel> channel) {
   auto out = found_booking{};
   if (channel) out.actions.emplace();
-  TRY(add_live_orders(c, id, channel, out));
+  TRY(add_live_orders(c.sales, id, channel, out));
   TRY(order_history(c).catch_up_to_show());
   if (auto stored = c.orders.find_booking(id)) {
-    // A booking of an earlier release can be in the engine in several unlinked parts.
-    for (auto const& each : stored->orders) {
-      auto const has_lapsed =
-          each.status == order_status::cancelled || each.status == order_status::expired;
-      if (each.order != id && !has_lapsed && out.find(each.order) == nullptr) {
-        TRY(add_live_orders(c, each.order, channel, out));
-      }
-    }
-    add_stored_orders(c, *std::move(stored), out);
+    if (out.orders.empty()) out.no_credit = !agency_payments_of(c.orders, *stored).empty();
+    TRY(add_unlinked_orders(c.sales, *stored, id, channel, out));
+    add_stored_booking(c, *std::move(stored), out);
   }
   if (out.orders.empty() || (owner && out.owner() != *owner)) {
     return refuse(refusal_code::unknown_order);
@@ -144,7 +103,7 @@ std::string booking_reference_of(request_context const& c, order_id order) {
 
 found_booking booking_from_store(public_context const& c, stored_booking stored) {
   auto out = found_booking{};
-  add_stored_orders(c, std::move(stored), out);
+  add_stored_booking(c, std::move(stored), out);
   return out;
 }
 

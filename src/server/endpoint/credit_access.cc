@@ -5,6 +5,7 @@
 
 #include "back_office/order_notes/correction_log.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/read_model/agency_funding.h"
 #include "server/endpoint/order_access.h"
 
 namespace chepiao::api {
@@ -12,6 +13,11 @@ namespace chepiao::api {
 bool has_redirected_emails(request_context const& c, order_id booking) {
   return std::ranges::count(corrections_of(c.records, booking), std::uint64_t{0},
                             &order_correction::tickets) > 0;
+}
+
+bool is_paid_by_agency(request_context const& c, order_id booking) {
+  auto const stored = c.orders.find_booking(booking);
+  return stored && !agency_payments_of(c.orders, *stored).empty();
 }
 
 result<void> check_credit_reaches_buyer(request_context const& c, refund_tickets const& refund) {

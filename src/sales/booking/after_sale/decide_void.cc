@@ -6,6 +6,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/orders/own_order.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao {
 namespace {
@@ -72,8 +73,10 @@ result<outcome> decide(book const& b, sale const& s, void_sale const& asked, ins
                                       .staff = asked.staff,
                                       .promo_code = promo ? promo->code : ""});
   out.events.push_back(refund_of_void(b, o, asked.staff));
+  // What an agency's funds paid stays due until they are credited.
   for (auto const id : b.payments().funders_of(o.id)) {
-    if (auto const& paid = *b.payments().find(id); paid.method == payment_method::counter) {
+    if (auto const& paid = *b.payments().find(id);
+        paid.method == payment_method::counter && !is_agency_payment(paid.method, id)) {
       out.events.emplace_back(payout_settled{.payment = id,
                                              .number = 1,
                                              .amount = paid.amount,

@@ -2,6 +2,7 @@
 
 #include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/booking_orders.h"
+#include "sales/event/agency_payment.h"
 #include "sales/event/tender_names.h"
 
 namespace chepiao {
@@ -11,10 +12,10 @@ bool allows_credit(payment_row const& paid) {
   return paid.withdrawn() <= paid.covered;
 }
 
-// A travel warrant may be somebody else's money, and a voucher is its bearer's. And credit would
-// move a voucher's money out of the reach of a later chargeback or void.
+// A travel warrant or an agency's funds are somebody else's money, and a voucher is its bearer's.
+// And credit would move a voucher's money out of the reach of a later chargeback or void.
 bool allows_credit(refund_part const& paid) {
-  return !is_operator_tender(paid.tender) &&
+  return !is_operator_tender(paid.tender) && !is_agency_payment(paid) &&
          (paid.method != payment_method::voucher || paid.amount == minor_units{});
 }
 

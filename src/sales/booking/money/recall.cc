@@ -8,9 +8,13 @@
 #include "sales/booking/money/refund_routes.h"
 #include "sales/booking/money/voucher_state.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao {
 namespace {
+
+// Keeps the id of a stand-in for cash from looking like that of a task's payment.
+constexpr auto kStandInMark = std::uint64_t{1} << 62U;
 
 // The payments of providers that paid for the booking. One in memory wins over its copy.
 result<std::vector<std::pair<payment_id, payment_row const*>>> provider_payments(
@@ -86,7 +90,12 @@ result<void> add_recall(book const& b,
   facts.number = number;
   for (auto& part : route) {
     if (part.method != payment_method::counter) continue;
-    part.payment = {.high = facts.request, .low = facts.number << 8U | facts.stand_ins.size()};
+    auto const serial = facts.number << 8U | facts.stand_ins.size();
+    part.payment =
+        is_agency_payment(part)
+            ? agency_payment(account_id{part.payment.high}, agency_payment_kind::stand_in,
+                             static_cast<std::uint32_t>(serial))
+            : payment_id{.high = facts.request, .low = kStandInMark | serial};
     if (b.payments().find(part.payment) != nullptr) return refuse(refusal_code::invalid_field);
     facts.stand_ins.push_back(part);
   }

@@ -278,7 +278,9 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
   out.tenders_due = other_tenders_json(c, due, order.money);
   auto const booking = TRY(load_booking(c, order.order, std::nullopt));
   auto const past_fees = unreturnable_fees(c, booking) - fee_vouchers_of(c.records, booking.id());
-  if (past_fees > minor_units{}) out.fees_for_voucher = contract::money(past_fees, order.money);
+  if (past_fees > minor_units{} && !is_paid_by_agency(c, booking.id())) {
+    out.fees_for_voucher = contract::money(past_fees, order.money);
+  }
   for (auto const& each : shown) {
     auto const fees = each.returnable_fees > minor_units{} || past_fees <= minor_units{}
                           ? each.returnable_fees

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/counter/cash_movements.h"
+#include "back_office/counter/refusals.h"
 #include "back_office/reporting/reporting_store.h"
 #include "contract/finance.h"
 #include "platform/base/await_result.h"
@@ -169,6 +171,14 @@ result<payment::payout_guard*> claim_payout(request_context const& c,
   return guard;
 }
 
+result<void> check_not_agency_funds(request_context const& c, payout_view const& due) {
+  if (due.method != payment_method::counter) return {};
+  if (!c.sums.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+  auto const in_drawer =
+      c.sums.read([&](sql::connection& db) { return is_drawer_payment(db, due.payment); });
+  return in_drawer.value_or(true) ? result<void>{} : refuse(refusal_code::paid_from_agency_funds);
+}
+
 result<void> settle_payout_manually(request_context const& c,
                                     result<contract::SettlePayoutBody> const& input) {
   auto const id = TRY(parse_payout_reference(c.path()));
@@ -192,6 +202,7 @@ result<void> settle_payout_manually(request_context const& c,
     return archived_payments(c).submit(change);
   };
   if (due == nullptr) return settle();
+  TRY(check_not_agency_funds(c, *due));
   // Nothing shows that the money reached the buyer.
   return within_limit(c,
                       {.kind = limit_kind::cash_transfer,

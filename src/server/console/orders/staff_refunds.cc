@@ -11,6 +11,7 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/identity.h"
 #include "platform/base/await_result.h"
+#include "sales/event/tender_names.h"
 #include "sales/read_model/funding.h"
 #include "sales/read_model/past_refunds.h"
 #include "server/common/caller.h"
@@ -38,18 +39,6 @@ bool is_erased(request_context const& c, account_id buyer) {
   return !c.accounts.customers().find(buyer);
 }
 
-// An agency's fare is recorded as a counter payment that no drawer has.
-result<bool> is_prepaid(request_context const& c, order_id id) {
-  auto const booking = c.orders.find_booking(id).value();
-  auto const is_at_counter = [&](money_line const& line) {
-    return line.order == id && line.what == money_move::paid &&
-           line.method == payment_method::counter;
-  };
-  if (std::ranges::none_of(booking.money, is_at_counter)) return false;
-  if (!c.sums.catch_up()) return refuse(c.sums.reason_for_lag());
-  return c.sums.read([&](sql::connection& db) { return cash_movements_of(db, id).empty(); });
-}
-
 refund_past_order as_past(refund_tickets const& command) {
   return {.past = {},
           .waived = command.waived.value(),
@@ -65,13 +54,11 @@ refund_past_order as_past(return_fee const& command) {
 result<past_refund_request> past_request(request_context const& c, auto const& command) {
   auto const order = TRY(find_stored_order(c, command.order, std::nullopt));
   auto const channel = TRY(channel_of_order(c, command.order));
-  return past_refund_request{
-      .order = command.order,
-      .refund = as_past(command),
-      .channel = channel,
-      .fees_given_as_vouchers = fee_vouchers_of(c.records, order.booking()),
-      .is_prepaid = channel == sales_channel::agency && TRY(is_prepaid(c, order.booking())),
-      .is_buyer_erased = is_erased(c, order.account)};
+  return past_refund_request{.order = command.order,
+                             .refund = as_past(command),
+                             .channel = channel,
+                             .fees_given_as_vouchers = fee_vouchers_of(c.records, order.booking()),
+                             .is_buyer_erased = is_erased(c, order.account)};
 }
 
 bool has_left_engine(auto const& decided) {
@@ -191,7 +178,8 @@ std::vector<contract::RefundShare> staff_route_json(request_context const& c,
                                                     quote_view const& cost) {
   auto shares = shares_by_source(cost.refunded_to);
   for (auto& each : shares) {
-    if (auto& tender = each.source.tender; !tender.is_cash() && c.sums.catch_up()) {
+    if (auto& tender = each.source.tender;
+        !tender.is_cash() && tender.code != kAgencyFundsCode && c.sums.catch_up()) {
       tender = c.sums.read([&](sql::connection& db) { return tender_taken_as(db, tender.code); });
     }
   }

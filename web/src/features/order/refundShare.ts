@@ -2,9 +2,13 @@ import type { Schemas } from '@/api/types'
 
 export type RefundShare = Schemas['RefundShare']
 
+// The tender of a refund that goes to the funds of the agency that paid.
+export const agencyFunds = 'agency.funds'
+
 // Where a part of a refund goes.
 export function shareName({ method, tender, voucher, unusable }: RefundShare, t: (key: string, values: Record<string, unknown>) => string): string {
   if (unusable) return t('order.refundTo.unusableVoucher', { start: voucher })
+  if (tender?.code === agencyFunds) return t('order.refundTo.agency', {})
   if (tender && !['cash', 'card'].includes(tender.code)) return tender.name
   return t(`order.refundTo.${tender?.code ?? (['voucher', 'balance'].includes(method) ? method : 'online')}`, { start: voucher ?? '' })
 }

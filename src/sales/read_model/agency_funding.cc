@@ -1,0 +1,43 @@
+#include "sales/read_model/agency_funding.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sales/event/agency_payment.h"
+#include "sales/event/tender_names.h"
+
+namespace chepiao {
+
+// The store has no index from orders to payments, but a payment is received at the very moment at
+// which its order is paid.
+refund_route agency_payments_of(order_store& orders, stored_booking const& booking) {
+  constexpr auto kMethod = payment_method::counter;
+  auto out = refund_route{};
+  auto seen = std::set<payment_id>{};
+  for (auto const& line : booking.money) {
+    if (line.what != money_move::paid || line.method != kMethod) continue;
+    for (auto const& each : orders.moved_by(kMethod, line.at, line.at + milliseconds{1})) {
+      if (each.payout != 0 || !is_agency_payment(kMethod, each.payment) ||
+          orders.order_of_payment(each.payment) != line.order ||
+          !seen.insert(each.payment).second) {
+        continue;
+      }
+      auto const known = std::ranges::find(out, each.payment.high,
+                                           [](refund_part const& of) { return of.payment.high; });
+      if (known == out.end()) {
+        out.push_back({.payment = each.payment, .method = kMethod, .amount = each.amount});
+      } else {
+        known->amount += each.amount;
+      }
+    }
+  }
+  return out;
+}
+
+funding_share shown_share_of(refund_part const& part) {
+  auto out = share_of(part);
+  if (is_agency_payment(part)) out.source.tender.code = kAgencyFundsCode;
+  return out;
+}
+
+}  // namespace chepiao

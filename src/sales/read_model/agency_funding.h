@@ -1,0 +1,15 @@
+#pragma once
+
+#include "sales/read_model/order_store.h"
+
+// The part of a stored booking that agencies' funds paid (sales/event/agency_payment.h).
+
+namespace chepiao {
+
+// One part for each user who paid, with all that they paid. Blocks.
+refund_route agency_payments_of(order_store&, stored_booking const&);
+
+// As share_of(), but an agency's funds are named as such, and not as cash.
+funding_share shown_share_of(refund_part const&);
+
+}  // namespace chepiao
