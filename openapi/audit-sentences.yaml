@@ -236,6 +236,8 @@ actions:
   # Agencies
   addKey, addMemberKey: {en: "{create/created} an API key[ for {path.0}]", zh: "[为 {path.0} ]创建 API 密钥"}
   changeKey, changeMemberKey: {en: "{change/changed} API key {path.0}", zh: "修改 API 密钥 {path.0}"}
+  setDisruptionCallback: {en: "{subscribe/subscribed} to disruption callbacks", zh: "订阅行程变动回调"}
+  dropDisruptionCallback: {en: "{unsubscribe/unsubscribed} from disruption callbacks", zh: "退订行程变动回调"}
   dropKey, dropMemberKey: {en: "{delete/deleted} API key {path.0}", zh: "删除 API 密钥 {path.0}"}
   renewSecret, renewMemberSecret: {en: "{replace/replaced} the secret of API key {path.0}", zh: "更换 API 密钥 {path.0} 的密文"}
   testCallback, testMemberCallback: {en: "{send/sent} a test callback for API key {path.0}", zh: "为 API 密钥 {path.0} 发送测试回调"}
@@ -270,6 +272,7 @@ actions:
   deleteMember: {en: "{delete/deleted} the agency user {path.0}", zh: "删除代理用户 {path.0}"}
   setMemberContact: {en: "{change/changed} the contact details of the agency user {path.0}", zh: "修改代理用户 {path.0} 的联系信息"}
   setOwnContact: {en: "{change/changed} their contact details", zh: "修改自己的联系信息"}
+  putReseller: {en: "{set/set} the terms of the reseller {path.0}", zh: "设置代售点 {path.0}"}
   putMember: {en: "{change/changed} the agency user {path.0}", zh: "修改代理用户 {path.0}"}
   changeFunds:
     en: "{change/changed} the funds of the agency user {path.0}[ by a {result.0:term} of {result.1}]"

@@ -58,6 +58,7 @@ areas:
   - agency_tasks
   - agency_account
   - agency_callbacks
+  - agency_disruptions
   - agency_activity
   - departures
   - catalog_versions
@@ -67,6 +68,7 @@ areas:
   - staff_orders
   - customers
   - counter
+  - resellers
   - departure_board
   - reports
   - dashboard

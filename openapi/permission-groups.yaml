@@ -1,6 +1,6 @@
 # How the console groups permissions, in this order. A permission is in the group that lists its operation, else in `own` if
 # every user has it, else in the group that lists its area. A test fails for one that is in none.
-counter: {zh: 窗口售票和当班, en: Counter and shifts, areas: [counter], operations: [takeCash]}
+counter: {zh: 窗口售票和当班, en: Counter and shifts, areas: [counter, resellers], operations: [takeCash]}
 orders: {zh: 订单和退改, en: "Orders, refunds and changes", areas: [staff_orders, bookings, compensation]}
 customers: {zh: 客户, en: Customers, areas: [customers], operations: [listWatched, excuseAccount]}
 boarding: {zh: 检票和司机, en: Boarding and drivers, areas: [boarding, driver]}

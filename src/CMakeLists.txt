@@ -205,7 +205,7 @@ chepiao_library(agency/reports
 chepiao_library(agency/service
   PUBLIC agency/directory agency/host agency/tasks identity/abuse identity/audit_log
     sales/read_model
-  PRIVATE agency/nlu
+  PRIVATE agency/nlu platform/i18n
   EXTERNAL Boost::json)
 
 chepiao_domain(server USES agency back_office)
@@ -244,6 +244,11 @@ chepiao_library(server/console
 chepiao_library(server/agency
   PUBLIC server/endpoint
   PRIVATE agency/nlu agency/reports agency/service back_office/shop server/v1
+  EXTERNAL Boost::json)
+chepiao_library(server/resellers
+  PUBLIC server/endpoint
+  PRIVATE agency/reports agency/service back_office/counter back_office/order_index
+    server/agency server/console
   EXTERNAL Boost::json)
 chepiao_library(server/compat12306
   PUBLIC server/middleware
@@ -292,7 +297,7 @@ chepiao_library(server/wiring
     server/connections server/health server/telemetry server/v1
   PRIVATE back_office/dashboard back_office/order_index back_office/order_notes
     back_office/voucher_register server/agency
-    server/console server/jobs server/ops
+    server/console server/jobs server/ops server/resellers
   EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(server/listeners
   PUBLIC server/grpc server/wiring

@@ -4,9 +4,12 @@ import * as activations from './activations.mjs'
 import * as agency from './agency.mjs'
 import * as agencyAir from './agency-air.mjs'
 import * as agencyBilling from './agency-billing.mjs'
+import * as agencyCurrency from './agency-currency.mjs'
+import * as agencyChanges from './agency-changes.mjs'
 import * as agencyDeaths from './agency-deaths.mjs'
 import * as agencyFares from './agency-fares.mjs'
 import * as agencyAlerts from './agency-alerts.mjs'
+import * as agencyDisruptions from './agency-disruptions.mjs'
 import * as agencyIntegration from './agency-integration.mjs'
 import * as agencyPolls from './agency-polls.mjs'
 import * as agencyPython from './agency-python.mjs'
@@ -79,6 +82,7 @@ import * as products from './products.mjs'
 import * as promoCodes from './promo-codes.mjs'
 import * as recordDay from './record-day.mjs'
 import * as reports from './reports.mjs'
+import * as resellers from './resellers.mjs'
 import * as restore from './restore.mjs'
 import * as saleStart from './sale-start.mjs'
 import * as sandbox from './sandbox.mjs'
@@ -97,7 +101,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, alerts, services, counter, crowd, feeds, editions, network, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'full-disk': fullDisk, clock, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, 'unreliable-mail': unreliableMail, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, breakdown, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
+const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, alerts, services, counter, crowd, feeds, editions, network, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'full-disk': fullDisk, clock, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, 'unreliable-mail': unreliableMail, languages, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, breakdown, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, resellers, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-currency': agencyCurrency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-disruptions': agencyDisruptions, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-changes': agencyChanges, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, products, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {

@@ -12,6 +12,7 @@
 #include "agency/directory/member_rows.h"
 #include "agency/directory/office_rows.h"
 #include "agency/directory/price_rows.h"
+#include "agency/directory/sale_rows.h"
 #include "agency/directory/terminal_rows.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
@@ -39,6 +40,10 @@ CREATE TABLE installation (
 constexpr auto kCommandsAreCounted = R"sql(
 ALTER TABLE terminal_facts ADD COLUMN commands INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE terminal_facts ADD COLUMN commands_told INTEGER NOT NULL DEFAULT 0;
+)sql";
+
+constexpr auto kTerminalFeatures = R"sql(
+ALTER TABLE terminals ADD COLUMN features INTEGER NOT NULL DEFAULT 0;
 )sql";
 
 digest256 derived(digest256 const& key, std::string_view label) {
@@ -70,7 +75,10 @@ sql::connection opened_file(std::filesystem::path const& file, digest256 const& 
                            {4, kOfficeKinds},
                            {5, kKeyCallbackTable},
                            {6, kSimpleAndDeletedTerminals},
-                           {7, kAdministrationTables}});
+                           {7, kAdministrationTables},
+                           {8, kTerminalFeatures},
+                           {9, kPassedOnGrants},
+                           {10, kAccountSaleTables}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};
@@ -104,7 +112,7 @@ store_definition directory_store() {
                 record_file{folder, directory_key(keys), time, random,
                             std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
           },
-      .additive_migrations = {{6, 7}},
+      .additive_migrations = {{6, 10}, {7, 10}, {8, 10}, {9, 10}},
       .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
       .encrypted = {{"offices", "contact", "'offices.contact'", office},
                     {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
@@ -127,7 +135,9 @@ store_definition directory_store() {
                   {"api_config_callbacks", "api_config_use", "api_configs", "installation",
                    "member_flags", "members", "numbers", "office_grants", "offices", "price_rules",
                    "price_tiers", "settings", "terminal_facts", "terminal_groups", "terminals"}},
-                 {"at most one row for each account", {"former_members", "member_contacts"}},
+                 {"at most one row for each account",
+                  {"former_members", "member_contacts", "sales_terms"}},
+                 {"accounting records of sales on account", {"sale_customers", "sale_postings"}},
                  {"one row for each key or branch", {"api_config_keys", "branches"}},
                  {"the latest 10,000", {"deleted_terminals"}}}};
 }

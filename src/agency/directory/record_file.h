@@ -57,6 +57,13 @@ class record_file {
     });
   }
 
+  // What `work(connection)` returns, for the tables that are not in memory. Throws sql::error.
+  template <typename Work>
+  auto read(Work work) {
+    auto const alone = std::lock_guard{writing_};
+    return work(db_);
+  }
+
   // A consistent copy while others write; the folder exists and has none. Throws sql::error.
   void backup_to(std::filesystem::path const& folder);
 

@@ -37,6 +37,7 @@ struct accept_task {
   fine_units fare_most{};          // what the tickets may cost; only staff can charge more
   instant deadline{};      // not begun by then it is expired; 0: it waits for ever
   std::uint8_t attempts_max = 3;
+  feature_set needs{};  // of its terminal
   friend bool operator==(accept_task const&, accept_task const&) = default;
 };
 
@@ -117,7 +118,15 @@ struct put_terminal {
 // idempotency_key_reused (for another user, amount, reason or task), invalid_field (nothing, too
 // much, or the wrong way: a deduction takes, a refund gives).
 struct change_funds {
-  enum class reason : std::uint8_t { recharge, deduction, refund, correction, fare_refund };
+  enum class reason : std::uint8_t {
+    recharge,
+    deduction,
+    refund,
+    correction,
+    fare_refund,
+    sale,  // this and the next only through post_sale
+    commission,
+  };
   account_id user{};
   reason why{};
   fine_units amount{};  // less than nothing: taken away
@@ -143,6 +152,13 @@ inline change_funds opposite_of(change_funds change) {
   return change;
 }
 
+// A sale on account, or money back for one, together with its commission. Only their sum has to be
+// within the credit limit. Refusals: as change_funds.
+struct post_sale {
+  change_funds change;
+  fine_units commission{};  // less than nothing: taken back
+};
+
 // Refusals: insufficient_balance (they are further below nothing already), invalid_field.
 struct set_credit {
   account_id user{};
@@ -164,6 +180,7 @@ using command = std::variant<accept_task,
                              put_terminal,
                              change_funds,
                              pass_on_funds,
+                             post_sale,
                              set_credit,
                              pass_time>;
 

@@ -18,6 +18,7 @@ result<decision> decide(book const&, report_task const&, instant now);
 result<decision> decide(book const&, put_terminal const&, instant now);
 result<decision> decide(book const&, change_funds const&, instant now);
 result<decision> decide(book const&, pass_on_funds const&, instant now);
+result<decision> decide(book const&, post_sale const&, instant now);
 result<decision> decide(book const&, set_credit const&, instant now);
 result<decision> decide(book const&, pass_time const&, instant now);
 

@@ -53,6 +53,26 @@ result<decision> decide(book const& b, pass_on_funds const& asked, instant now) 
   return out;
 }
 
+result<decision> decide(book const& b, post_sale const& asked, instant now) {
+  auto const& change = asked.change;
+  if (b.paid_requests.find(change.request)) return decide(b, change, now);
+  auto net = change;
+  net.amount = change.amount + asked.commission;
+  TRY(decide(b, net, now));
+
+  auto out = decision{.happened = {funds_changed{change}}, .answer = {}};
+  if (asked.commission != fine_units{}) {
+    auto const commission = change_funds{.user = change.user,
+                                         .why = change_funds::reason::commission,
+                                         .amount = asked.commission,
+                                         .request = opposite_of(change).request};
+    // The credit comes first, so that no entry takes the balance beyond its limit.
+    out.happened.emplace(count(commission.amount) > 0 ? out.happened.begin() : out.happened.end(),
+                         funds_changed{commission});
+  }
+  return out;
+}
+
 result<decision> decide(book const& b, set_credit const& asked, instant) {
   if (asked.limit < fine_units{} || asked.limit > kAmountMax) {
     return refuse(refusal_code::invalid_field, "limit");

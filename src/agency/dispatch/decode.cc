@@ -21,7 +21,7 @@ task_accepted taken_from(wire::TaskAccepted const& from) {
       .user = account_id{from.user()},
       .request = digest_from(from.request()),
       .fingerprint = digest_from(from.fingerprint()),
-      .type = enum_from_wire(from.type(), task_type::authorize_pnr),
+      .type = enum_from_wire(from.type(), task_type::change_ticket),
       .target = {},
       .for_each = from.for_each(),
       .choose_by = enum_from_wire(from.choose_by(), strategy::load_balance),
@@ -33,6 +33,7 @@ task_accepted taken_from(wire::TaskAccepted const& from) {
       .fare_most = fine_units{from.fare_most()},
       .deadline = at_ms(from.deadline_ms()),
       .attempts_max = narrowed<std::uint8_t>(from.attempts_max()),
+      .needs = feature_set{from.needs()},
   };
   for (auto const& office : from.offices()) {
     wish.target.offices.push_back(code_from<office_no>(office));
@@ -113,7 +114,8 @@ terminal_put taken_from(wire::TerminalPut const& from) {
                     .mode = enum_from_wire(from.mode(), terminal_mode::disabled),
                     .is_simple = from.is_simple(),
                     .assigned = {.administrator = account_id{from.assigned_administrator()},
-                                 .user = account_id{from.assigned_user()}}}};
+                                 .user = account_id{from.assigned_user()}},
+                    .features = feature_set{from.features()}}};
 }
 
 terminal_seen taken_from(wire::TerminalSeen const& from) {
@@ -122,7 +124,7 @@ terminal_seen taken_from(wire::TerminalSeen const& from) {
 
 funds_changed taken_from(wire::FundsChanged const& from) {
   return {{.user = account_id{from.user()},
-           .why = enum_from_wire(from.why(), change_funds::reason::fare_refund),
+           .why = enum_from_wire(from.why(), change_funds::reason::commission),
            .amount = fine_units{from.amount()},
            .request = digest_from(from.request()),
            .staff = account_id{from.staff()},

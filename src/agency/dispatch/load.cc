@@ -67,9 +67,13 @@ void load_lines(book& b, field_reader& file) {
 }
 
 void load_money(book& b, field_reader& file) {
-  for (auto i = 0; i < kFunds; ++i) {
-    b.money.restore(static_cast<fund>(i), next<fine_units>(file));
+  auto rest = std::uint64_t{0};  // unsigned, since a damaged file may overflow it
+  for (auto i = 0; i < kSavedFunds; ++i) {
+    auto const balance = next<fine_units>(file);
+    b.money.restore(static_cast<fund>(i), balance);
+    rest -= static_cast<std::uint64_t>(count(balance));
   }
+  b.money.restore(fund::commission, fine_units{static_cast<std::int64_t>(rest)});
   for (auto users = next<std::uint64_t>(file); users > 0; --users) {
     auto const user = next<account_id>(file);
     auto own = funds{};
@@ -192,14 +196,26 @@ void load_assignments(book& b, field_reader& file) {
   }
 }
 
+void load_features(book& b, field_reader& file) {
+  for (auto const id : next<std::vector<terminal_id>>(file)) {
+    auto* const row = b.terminals.find(id);
+    expect(row != nullptr, "agency: features of an unknown terminal");
+    file(row->terms.features);
+  }
+  for (auto const id : next<std::vector<task_id>>(file)) {
+    auto* const row = b.tasks.find(id);
+    expect(row != nullptr, "agency: needs of an unknown task");
+    file(row->what.wish.needs);
+  }
+}
+
 }  // namespace
 
 void dispatcher::load(byte_reader& in) {
   auto fresh = std::make_unique<book>();
   auto file = field_reader{in};
   auto const format = next<std::uint8_t>(file);
-  expect(format == kSnapshotFormat || format == kSnapshotFormatWithSimple ||
-             format == kSnapshotFormatWithAssignments,
+  expect(format >= kSnapshotFormat && format <= kSnapshotFormatWithFeatures,
          "agency: a format that this release does not know");
   fresh->rules = book_->rules;
   file(fresh->next_task), file(fresh->next_lease), file(fresh->given);
@@ -211,8 +227,11 @@ void dispatcher::load(byte_reader& in) {
   if (format != kSnapshotFormat) {
     load_simple(*fresh, file);
   }
-  if (format == kSnapshotFormatWithAssignments) {
+  if (format >= kSnapshotFormatWithAssignments) {
     load_assignments(*fresh, file);
+  }
+  if (format >= kSnapshotFormatWithFeatures) {
+    load_features(*fresh, file);
   }
   if (auto const wrong = flaw_of(*fresh)) {
     throw corrupt_bytes{"agency: " + *wrong};

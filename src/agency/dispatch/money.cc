@@ -34,7 +34,10 @@ fund source_of(change_funds::reason why) {
     case change_funds::reason::refund:
       return fund::revenue;
     case change_funds::reason::fare_refund:
+    case change_funds::reason::sale:
       return fund::fares;
+    case change_funds::reason::commission:
+      return fund::commission;
     case change_funds::reason::deduction:
     case change_funds::reason::correction:
       return fund::adjusted;

@@ -10,14 +10,17 @@ namespace chepiao::agency {
 
 // Whose money it is. Users have two accounts each, the operator the others.
 enum class fund : std::uint8_t {
-  cash,      // of a user, free
-  held,      // of a user, for tasks that are not over
-  paid_in,   // the world outside: minus what came from there
-  revenue,   // fees of tasks
-  fares,     // of tickets, on the way to the operator's main book
-  adjusted,  // corrections and deductions
+  cash,        // of a user, free
+  held,        // of a user, for tasks that are not over
+  paid_in,     // the world outside: minus what came from there
+  revenue,     // fees of tasks
+  fares,       // of tickets, on the way to the operator's main book
+  adjusted,    // corrections and deductions
+  commission,  // minus what resellers have earned
 };
 constexpr auto kFunds = int{kEnumCount<fund>};
+// Snapshots leave out the last fund, which follows from the others: all add up to nothing.
+constexpr auto kSavedFunds = kFunds - 1;
 
 // Double entry: an amount leaves one account and comes to another.
 struct transfer {

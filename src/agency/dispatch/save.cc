@@ -15,7 +15,7 @@ void save_lines(book const& b, field_writer& file) {
 }
 
 void save_money(book const& b, field_writer& file) {
-  for (auto i = 0; i < kFunds; ++i) {
+  for (auto i = 0; i < kSavedFunds; ++i) {
     file(b.money.balance(static_cast<fund>(i)));
   }
   file(std::uint64_t{b.money.users().size()});
@@ -52,6 +52,43 @@ std::vector<terminal_id> find_assigned(book const& b) {
   return out;
 }
 
+struct feature_ids {
+  std::vector<terminal_id> terminals;
+  std::vector<task_id> tasks;
+};
+
+feature_ids find_features(book const& b) {
+  auto out = feature_ids{};
+  for (auto const& [id, row] : b.terminals.all()) {
+    if (row.terms.features.any()) out.terminals.push_back(id);
+  }
+  b.tasks.each([&](task_row const& row) {
+    if (row.wish().needs.any()) out.tasks.push_back(row.id());
+  });
+  return out;
+}
+
+void save_features(book const& b, feature_ids const& ids, field_writer& file) {
+  file(ids.terminals);
+  for (auto const id : ids.terminals) {
+    file(b.terminals.find(id)->terms.features);
+  }
+  file(ids.tasks);
+  for (auto const id : ids.tasks) {
+    file(b.tasks.find(id)->wish().needs);
+  }
+}
+
+// The oldest format that has room for everything.
+std::uint8_t snapshot_format(simple_ids const& simple,
+                             std::vector<terminal_id> const& assigned,
+                             feature_ids const& features) {
+  if (!features.terminals.empty() || !features.tasks.empty()) return kSnapshotFormatWithFeatures;
+  if (!assigned.empty()) return kSnapshotFormatWithAssignments;
+  return simple.terminals.empty() && simple.tasks.empty() ? kSnapshotFormat
+                                                          : kSnapshotFormatWithSimple;
+}
+
 }  // namespace
 
 // The order: counters, terminals, turns, money, tasks, then what will be forgotten.
@@ -60,10 +97,10 @@ void dispatcher::save(byte_writer& out) const {
   out.reserve(out.bytes().size() + b.tasks.size() * kBytesOfTask);
   auto file = field_writer{out};
   auto const simple = find_simple(b);
-  auto const has_simple = !simple.terminals.empty() || !simple.tasks.empty();
   auto const assigned = find_assigned(b);
-  auto const unassigned_format = has_simple ? kSnapshotFormatWithSimple : kSnapshotFormat;
-  file(assigned.empty() ? unassigned_format : kSnapshotFormatWithAssignments);
+  auto const features = find_features(b);
+  auto const format = snapshot_format(simple, assigned, features);
+  file(format);
   file(b.next_task), file(b.next_lease), file(b.given);
   file(std::uint64_t{b.terminals.all().size()});
   for (auto const& [id, row] : b.terminals.all()) {
@@ -85,18 +122,21 @@ void dispatcher::save(byte_writer& out) const {
     auto const what = b.paid_requests.find(each.request).value();
     file(each.at), file(each.request), fields(file, what);
   }
-  if (has_simple || !assigned.empty()) {
+  if (format >= kSnapshotFormatWithSimple) {
     file(simple.terminals), file(simple.tasks);
     for (auto const id : simple.tasks) {
       file(b.tasks.find(id)->simple_terminal);
     }
   }
-  if (!assigned.empty()) {
+  if (format >= kSnapshotFormatWithAssignments) {
     file(assigned);
     for (auto const id : assigned) {
       auto const& to = b.terminals.find(id)->terms.assigned;
       file(to.administrator), file(to.user);
     }
+  }
+  if (format >= kSnapshotFormatWithFeatures) {
+    save_features(b, features, file);
   }
 }
 

@@ -36,6 +36,8 @@ std::string name_of(bureau::entry_row const& e, wording const& w) {
       return is_coming ? w.in("退票款", "Fare refund") : w.in("票款", "Fare");
     case fund::adjusted:
       return is_coming ? w.in("更正", "Correction") : w.in("扣款", "Deduction");
+    case fund::commission:
+      return is_coming ? w.in("佣金", "Commission") : w.in("佣金冲回", "Commission taken back");
     case fund::cash:
     case fund::held:
       break;
@@ -117,6 +119,10 @@ std::string name_of(agency::change_funds::reason why, wording const& w) {
       return w.in("更正", "Correction");
     case fare_refund:
       return w.in("退票款", "Fare refund");
+    case sale:
+      return w.in("售票", "Sale");
+    case commission:
+      return w.in("佣金", "Commission");
   }
   return {};
 }
@@ -173,6 +179,23 @@ sheets::table funds_changes(bureau::money_desk const& desk,
               },
           .utc_offset = w.utc_offset,
           .speaks = w.speaks};
+}
+
+sheets::table with_currency(sheets::table table,
+                            currency money,
+                            std::string column_name,
+                            wording const& w) {
+  table.period += table.period.empty() ? "" : " · ";
+  table.period += money.text();
+  if (w.has_codes) {
+    table.columns.push_back({.name = std::move(column_name), .width = 9});
+    table.next = [next = std::move(table.next), money](sheets::row& out) {
+      if (!next(out)) return false;
+      out.emplace_back(std::string{money.text()});
+      return true;
+    };
+  }
+  return table;
 }
 
 }  // namespace chepiao::reports

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "agency/service/account_erasure.h"
+#include "agency/service/account_sales.h"
 #include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
 #include "agency/service/ledger_currency.h"
@@ -95,6 +96,7 @@ void agency_service::start() {
   }
   tell_terms(*rooms_);
   alert_waiting_applicants(*rooms_);
+  rooms_->disruptions.start();
   if (rooms_->with.mail != nullptr) {
     rooms_->mailer.start([all = rooms_.get()] { return agency::send_notice_emails(*all); });
   }
@@ -109,6 +111,7 @@ void agency_service::stop() {
   rooms_->changes.close();
   rooms_->mailer.stop();
   rooms_->tasks.stop();
+  rooms_->disruptions.stop();  // it may have been waiting for the task service
   rooms_->desk.stop();  // its handlers use modules that stop before this one is closed
   rooms_->tracer.stop();
   write_traces(*rooms_);
@@ -118,6 +121,7 @@ void agency_service::write_down() {
   rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
   try {
+    agency::finish_open_charges(*rooms_);
     static_cast<void>(cloud::credit_refunds(*rooms_));
   } catch (std::exception const& e) {  // the refunds stay due
     report_failure("crediting refunds to agency users", e);
@@ -133,6 +137,10 @@ std::string agency_service::tidy() {
       ++gone;
     }
   }
+  static_cast<void>(rooms_->back.file.write([&](sql::connection& db, offices::records&) {
+    offices::erase_unsold_customers(db, rooms_->with.time.now() - std::chrono::days{7});
+    return result<void>{};
+  }));
   rooms_->host_sessions.tidy();
   rooms_->images.remove_expired(rooms_->with.time.now());
   rooms_->tasks.announcements().expire([](auto const&) {});

@@ -1,39 +1,54 @@
 #include "agency/service/agency_refunds.h"
 
+#include <optional>
+#include <stdexcept>
+#include <string>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "agency/directory/amount.h"
+#include "agency/service/account_sales.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "platform/base/await_result.h"
-#include "platform/text/amount_text.h"
-#include "sales/command/refusals.h"
+#include "platform/base/failure.h"
+#include "sales/event/agency_payment.h"
+#include "sales/read_model/counter_dues.h"
 
 namespace chepiao::api::cloud {
 namespace {
 
+result<void> credit_task_fare(agency_cloud& all,
+                              payout_view const& payout,
+                              std::optional<bureau::task_row> const& task,
+                              std::string const& name) {
+  auto refund = agency::change_funds{
+      .user = account_id{payout.payment.high},
+      .why = agency::change_funds::reason::fare_refund,
+      .amount = TRY(agency::to_agency_units(all, payout.amount, payout.money))};
+  if (task) refund.task = task->id;
+  auto const remark = task && task->pnr ? std::string{task->pnr->text()} : "";
+  return await_result<void>(
+      [&](auto tell) { all.tasks.money().change(refund, name, remark, std::move(tell)); });
+}
+
 // The credit comes first: both steps can be repeated, and the payout stays due until the second.
 result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
-  if (payout.method != payment_method::counter) {
+  auto const payer = account_id{payout.payment.high};
+  auto const kind = agency_kind_of(payout.payment);
+  auto task = std::optional<bureau::task_row>{};
+  if (kind == agency_payment_kind::task) {
+    task = all.tasks.tasks().find(agency::task_id{payout.payment.low});
+    if (task && task->user != payer) task.reset();
+    // A task may have expired, but a stand-in for cash names no user.
+    if (!task && all.back.now()->members->find(payer) == nullptr) return {};
+  } else if (!is_agency_payment(payout.method, payout.payment)) {
     return {};
   }
-  auto const task = all.tasks.tasks().find(agency::task_id{payout.payment.low});
-  if (!task || std::to_underlying(task->user) != payout.payment.high) {
-    return {};
-  }
-  auto const amount = offices::amount_in(amount_text(payout.amount, payout.money));
-  if (!amount) return refuse(refusal_code::invalid_field, "fare");
-  auto const refund =
-      agency::change_funds{.user = task->user,
-                           .why = agency::change_funds::reason::fare_refund,
-                           .amount = *amount,
-                           .task = task->id};
   auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
-  TRY(await_result<void>([&](auto tell) {
-    all.tasks.money().change(refund, name, task->pnr ? std::string{task->pnr->text()} : "",
-                             std::move(tell));
-  }));
+  TRY(agency::is_customer_of(all, payer, payout.account)
+          ? agency::refund_on_account(all, payout, name)
+          : credit_task_fare(all, payout, task, name));
   return await_result<void>([&](auto tell) {
     all.with.sales.submit_operation(
         settle_payout{.payment = payout.payment, .number = payout.number, .reference = "agency"},
@@ -44,16 +59,19 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
 }  // namespace
 
 result<void> credit_refunds(agency_cloud& all) {
-  for (auto from = std::optional{payment_id{}}; from;) {
-    auto const some = TRY(await_result<money_under_way>([&](auto tell) {
-      all.with.sales.find_money(*from, pipeline::kMoneyAtOnce, std::move(tell));
-    }));
-    for (auto const& payout : some.due) {
-      TRY(credit_payout(all, payout));
+  auto outcome = result<void>{};
+  auto const due = TRY(counter_dues(all.with.sales, [](payout_view const&) { return true; }));
+  for (auto const& payout : due) {
+    // One that cannot be credited must not hold up the others.
+    if (auto credited = credit_payout(all, payout);
+        !credited && is_temporary(credited.error().code)) {
+      outcome = std::move(credited);
+    } else if (!credited) {
+      report_failure("crediting a refund to an agency user",
+                     std::runtime_error{std::string{row_of(credited.error().code).text_en}});
     }
-    from = some.next;
   }
-  return {};
+  return outcome;
 }
 
 }  // namespace chepiao::api::cloud

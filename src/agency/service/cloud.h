@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -10,6 +11,7 @@
 #include "agency/service/call_log.h"
 #include "agency/service/call_quota.h"
 #include "agency/service/change_feed.h"
+#include "agency/service/disruption_feed.h"
 #include "agency/service/grant_reminder.h"
 #include "agency/service/host_offices.h"
 #include "agency/service/machine_zones.h"
@@ -58,6 +60,7 @@ struct agency_cloud {
 
   bureau::task_bureau tasks;
   cloud::task_fares fares{*this};
+  std::array<std::mutex, 64> sale_locks;  // account_sales.h
   cloud::host_offices host_offices;
   host::sessions host_sessions;
 
@@ -71,6 +74,7 @@ struct agency_cloud {
   worker_pool typists{{.threads = 4, .queue_max = 512}};  // host commands
   bell_thread tracer{"agency-traces"};                    // writes down calls and screens
   bell_thread mailer{"agency-mail"};                      // sends notification emails
+  agency::disruption_feed disruptions{*this};
 };
 
 }  // namespace chepiao::api

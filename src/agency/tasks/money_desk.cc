@@ -105,6 +105,26 @@ void money_desk::submit(agency::change_funds what,
   });
 }
 
+void money_desk::post_sale(agency::post_sale what,
+                           std::string_view request_id,
+                           std::string remark,
+                           told<void> tell) {
+  what.change.request = request_digest(what.change.staff, request_id);
+  writer_.ask(std::move(tell), [this, what, remark = std::move(remark)]() -> result<void> {
+    if (auto const is_same = is_recorded(writer_.db(), what.change)) {
+      return *is_same ? result<void>{} : refuse(refusal_code::idempotency_key_reused);
+    }
+    TRY(writer_.carry_out(what));
+    writer_.write([this, change = what.change, remark] {
+      for (auto const& request : {change.request, agency::opposite_of(change).request}) {
+        run_once(writer_.db(), "INSERT OR REPLACE INTO funds_remarks VALUES (?, ?, ?)", change.user,
+                 request, remark);
+      }
+    });
+    return {};
+  });
+}
+
 void money_desk::set_credit(agency::set_credit what, told<void> tell) {
   writer_.ask(std::move(tell), [this, what]() -> result<void> {
     TRY(writer_.carry_out(what));

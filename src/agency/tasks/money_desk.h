@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "agency/dispatch/command.h"
@@ -95,6 +96,8 @@ class money_desk {
   void change(agency::change_funds, std::string request_id, std::string remark, told<void>);
   // The same, paid from the balance of its `staff`: see agency::pass_on_funds.
   void pass_on(agency::change_funds, std::string request_id, std::string remark, told<void>);
+  // The same, with a commission: see agency::post_sale.
+  void post_sale(agency::post_sale, std::string_view request_id, std::string remark, told<void>);
   void set_credit(agency::set_credit, told<void>);
   void warn_below(std::vector<low_mark>, told<void>);
 

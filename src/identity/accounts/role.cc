@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "identity/accounts/reseller_role.h"
 #include "platform/text/text.h"
 
 namespace chepiao {
@@ -40,6 +41,7 @@ std::vector<role> const& standard_roles() {
                      .may = permissions_of(static_cast<standard_role>(out.size())),
                      .is_standard = true});
     }
+    out.push_back(reseller_role());
     return out;
   }();
   return kRoles;

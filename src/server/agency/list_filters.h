@@ -17,7 +17,7 @@ namespace chepiao::api::agencies {
 
 // In the order of the enum.
 inline constexpr auto kFundsReasons = std::to_array<std::string_view>(
-    {"recharge", "deduction", "refund", "correction", "fare_refund"});
+    {"recharge", "deduction", "refund", "correction", "fare_refund", "sale", "commission"});
 
 result<bureau::task_filter> task_filter_of(request_context const&,
                                            offices::reach const&,

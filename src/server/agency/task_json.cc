@@ -20,8 +20,8 @@ namespace chepiao::api::agencies {
 namespace {
 
 // In the order of the enum.
-constexpr auto kFundNames =
-    std::to_array<std::string_view>({"cash", "held", "paid_in", "revenue", "fares", "adjusted"});
+constexpr auto kFundNames = std::to_array<std::string_view>(
+    {"cash", "held", "paid_in", "revenue", "fares", "adjusted", "commission"});
 
 optional_text terminal_label(request_context const& c, agency::terminal_id id) {
   auto const records = c.agencies->back.now();
@@ -93,7 +93,8 @@ bool may_see_records_of(request_context const& c,
 }  // namespace
 
 contract::AgencyTask task_json(request_context const& c, bureau::task_row const& task) {
-  return {.task_id = text_of(task.id),
+  return {.currency = ledger_currency_json(c),
+          .task_id = text_of(task.id),
           .user = member_name(c, task.user),
           .type = offices::name_of(task.type),
           .source = cloud::name_of(task.source),

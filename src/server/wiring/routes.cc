@@ -14,6 +14,7 @@
 #include "server/middleware/middleware_chain.h"
 #include "server/middleware/replacement_gate.h"
 #include "server/ops/ops_endpoints.h"
+#include "server/resellers/endpoints.h"
 #include "server/v1/compensation.h"
 #include "server/v1/endpoints.h"
 #include "server/wiring/event_metrics.h"
@@ -226,6 +227,8 @@ std::vector<http::route> api_routes(server& s) {
   connections::add_endpoints(table, s.connected, backups);
   connections::add_backup_endpoints(table, s.connected, backups, [&s] { s.jobs.wake(); });
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
+  if (s.agencies.state() != nullptr) api::resellers::add_endpoints(table);
+  api::resellers::restrict_to_own_sales(table);
   api::ops::add_static_endpoints(table);
   auto const more_metrics = [&s,
                              of_events = event_metrics(s.events)](telemetry::metric_list& list) {

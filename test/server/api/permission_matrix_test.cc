@@ -164,6 +164,12 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (is_of_agencies && r.pattern.contains('{')) {
     return {{"something that is not there", "nothing", ""}};
   }
+  if (r.pattern.contains("/resellers/{name}")) {
+    return {{"a reseller that is not there", "nothing", ""}};
+  }
+  if (r.pattern.ends_with("/counter/account") || r.pattern.ends_with("/account/statement")) {
+    return {{"a reseller's account, where one has none", "", ""}};
+  }
   if (r.pattern.contains("/host/sessions/{name}")) {
     return {{"a workplace", "WEB", "anybody"}};
   }

@@ -8,6 +8,7 @@
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_notes/staff_commands.h"
 #include "back_office/reporting/reporting_store.h"
+#include "identity/accounts/reseller_role.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "server/common/caller.h"
@@ -64,6 +65,11 @@ minor_units unreturnable_fees(request_context const& c, found_booking const& boo
     out = out - order.returnable_fees - c.orders.withdrawn_from(order.order);
   }
   return out;
+}
+
+sales::order_service counter_orders(request_context const& c) {
+  auto const is_agency = is_reseller(*c.accounts.access().book(), c.caller, c.time.now());
+  return {c.sales, is_agency ? sales::order_source::host : sales::order_source::counter};
 }
 
 void record_clerk(request_context const& c, reply const& decided) {

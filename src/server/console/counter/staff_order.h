@@ -36,9 +36,8 @@ result<std::vector<order_id>> cash_orders_of(request_context const&, order_view 
 // buyer has taken back through the payment provider.
 minor_units unreturnable_fees(request_context const&, found_booking const&);
 
-inline sales::order_service counter_orders(request_context const& c) {
-  return {c.sales, sales::order_source::counter};
-}
+// A reseller sells through the agency channel, and anybody else through the counter's.
+sales::order_service counter_orders(request_context const&);
 
 // That of its booking's first order.
 result<sales_channel> channel_of_order(request_context const&, order_id);

@@ -28,7 +28,7 @@ async_result<contract::rendered_json> get_any_order(request_context const& c) {
 }
 
 result<contract::Booking> get_any_booking(request_context const& c) {
-  auto const booking = TRY(booking_in_path(c, std::nullopt, sales_channel::counter));
+  auto const booking = TRY(booking_in_path(c, std::nullopt, counter_orders(c).channel()));
   return v1::booking_json(c, booking, passenger_names::masked);
 }
 

@@ -23,6 +23,7 @@
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_filters.h"
 #include "server/console/orders/order_json.h"
+#include "server/console/orders/order_search.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
@@ -173,11 +174,18 @@ std::vector<indexed_order> one_per_booking(request_context const& c,
   return out;
 }
 
-result<contract::OrderSearchResult> search_orders(request_context const& c,
-                                                  contract::OrderSearch const& body) {
+struct order_matches {
+  std::vector<indexed_order> orders;
+  std::optional<std::int64_t> next;
+  bool is_truncated = false;
+  bool is_current = false;
+};
+
+result<order_matches> find_matches(request_context const& c,
+                                   contract::OrderSearch const& body,
+                                   std::size_t limit) {
   auto const text = visible_text(body.q);
   if (text.empty()) return refuse(refusal_code::invalid_field, "q");
-  auto const limit = body.limit.value_or(kFoundOrdersMax).as<std::size_t>();
   auto const is_current = catch_up_order_index(c);
   auto const& search = c.accounts.search();
   auto const is_indexed = search.index_new_names();
@@ -190,12 +198,29 @@ result<contract::OrderSearchResult> search_orders(request_context const& c,
   }
   auto page = c.reporting.read(
       [&](sql::connection& db) { return find_order_page(db, keys, filter, limit); });
-  if (body.scope == "booking") page.orders = one_per_booking(c, page.orders);
-  return contract::OrderSearchResult{
-      .orders = indexed_orders_json(c, page.orders),
-      .truncated = page.next || people.others.is_truncated,
-      .next_cursor = page.next.transform([](auto number) { return std::to_string(number); }),
-      .up_to_date = is_current && is_indexed && people.others.is_index_complete};
+  return order_matches{.orders = std::move(page.orders),
+                       .next = page.next,
+                       .is_truncated = page.next || people.others.is_truncated,
+                       .is_current = is_current && is_indexed && people.others.is_index_complete};
+}
+
+contract::OrderSearchResult matches_json(request_context const& c,
+                                         contract::OrderSearch const& body,
+                                         order_matches found) {
+  if (body.scope == "booking") found.orders = one_per_booking(c, found.orders);
+  return {.orders = indexed_orders_json(c, found.orders),
+          .truncated = found.is_truncated,
+          .next_cursor = found.next.transform([](auto number) { return std::to_string(number); }),
+          .up_to_date = found.is_current};
+}
+
+std::size_t search_limit(contract::OrderSearch const& body) {
+  return body.limit.value_or(kFoundOrdersMax).as<std::size_t>();
+}
+
+result<contract::OrderSearchResult> search_orders(request_context const& c,
+                                                  contract::OrderSearch const& body) {
+  return matches_json(c, body, TRY(find_matches(c, body, search_limit(body))));
 }
 
 struct train_match {
@@ -248,6 +273,22 @@ std::string references_shown(http::response const& response) {
 }
 
 }  // namespace
+
+result<contract::OrderSearchResult> search_orders_of(
+    request_context const& c,
+    contract::OrderSearch const& body,
+    std::function<bool(account_id)> const& is_wanted) {
+  constexpr auto kExaminedMax = std::size_t{1'000};
+  auto found = TRY(find_matches(c, body, kExaminedMax));
+  std::erase_if(found.orders, [&](indexed_order const& each) {
+    auto const stored = c.orders.find(each.order);
+    return !stored || !is_wanted(stored->account);
+  });
+  found.next.reset();
+  found.is_truncated = found.orders.size() > search_limit(body);
+  found.orders.resize(std::min(found.orders.size(), search_limit(body)));
+  return matches_json(c, body, std::move(found));
+}
 
 void add_order_search_endpoints(endpoint_table& table) {
   table.add<op::searchOrders>(search_orders, {.summary = references_shown});

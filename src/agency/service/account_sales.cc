@@ -1,0 +1,245 @@
+#include "agency/service/account_sales.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <mutex>
+#include <span>
+#include <stdexcept>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
+#include "platform/base/await_result.h"
+#include "platform/base/failure.h"
+#include "platform/base/order_reference.h"
+#include "sales/command/refusals.h"
+#include "sales/event/agency_payment.h"
+
+namespace chepiao::agency {
+namespace {
+
+using offices::posting_state;
+using offices::sale_posting;
+
+// Held from the reading of a booking's postings until the next one has ended.
+std::unique_lock<std::mutex> lock_customer(api::agency_cloud& all, account_id customer) {
+  return std::unique_lock{all.sale_locks.at(std::to_underlying(customer) % all.sale_locks.size())};
+}
+
+std::vector<sale_posting> stored_postings(api::agency_cloud& all, account_id customer) {
+  return all.back.file.read(
+      [&](sql::connection& db) { return offices::postings_of(db, customer); });
+}
+
+result<sale_posting> store_posting(api::agency_cloud& all, sale_posting const& row) {
+  return all.back.file.write([&](sql::connection& db, offices::records&) -> result<sale_posting> {
+    return offices::add_posting(db, row);
+  });
+}
+
+result<void> end_posting(api::agency_cloud& all, sale_posting const& row, posting_state state) {
+  return all.back.file.write([&](sql::connection& db, offices::records&) -> result<void> {
+    offices::set_posting_state(db, row.number, state);
+    return {};
+  });
+}
+
+// Rounds the booking's whole commission, so that refunds in parts leave no cent behind.
+sale_posting with_commission(sale_posting next, std::span<sale_posting const> earlier) {
+  constexpr auto kWhole = std::int64_t{10'000};
+  if (!earlier.empty()) {
+    next.booking = earlier.front().booking;
+    next.commission_rate = earlier.front().commission_rate;
+  }
+  auto paid = next.amount;
+  auto earned = minor_units{};
+  for (auto const& each : earlier) {
+    paid += each.amount;
+    earned += each.commission;
+  }
+  auto const base = std::max(count(paid), std::int64_t{0});
+  next.commission = minor_units{(base * next.commission_rate + kWhole / 2) / kWhole} - earned;
+  return next;
+}
+
+result<void> post_to_ledger(api::agency_cloud& all,
+                            sale_posting const& row,
+                            change_funds::reason why,
+                            std::string const& request_id) {
+  if (row.amount == minor_units{}) return {};
+  auto const command = post_sale{
+      .change = {.user = row.user,
+                 .why = why,
+                 .amount = fine_units{} - TRY(to_agency_units(all, row.amount, row.money))},
+      .commission = TRY(to_agency_units(all, row.commission, row.money))};
+  return await_result<void>([&](auto done) {
+    all.tasks.money().post_sale(command, request_id, to_text(reference_of(row.booking)),
+                                std::move(done));
+  });
+}
+
+result<void> post_charge(api::agency_cloud& all, sale_posting const& row) {
+  return post_to_ledger(all, row, change_funds::reason::sale,
+                        fmt::format("sale {}-{}", to_text(row.order), row.number));
+}
+
+result<void> undo_charge(api::agency_cloud& all, sale_posting row) {
+  row.amount = minor_units{} - row.amount;
+  row.commission = minor_units{} - row.commission;
+  return post_to_ledger(all, row, change_funds::reason::sale,
+                        fmt::format("unsold {}-{}", to_text(row.order), row.number));
+}
+
+payment_id payment_of_charge(sale_posting const& row) {
+  return agency_payment(row.user, agency_payment_kind::sale, row.number);
+}
+
+result<bool> is_charge_paid(api::agency_cloud& all, sale_posting const& row) {
+  auto& sales = all.with.sales;
+  if (row.amount == minor_units{}) {  // a free order has no payment
+    auto const order =
+        await_result<order_view>([&](auto done) { sales.find_order(row.order, std::move(done)); });
+    if (!order && is_temporary(order.error().code)) return std::unexpected{order.error()};
+    return order && order->status == order_status::ticketed;
+  }
+  auto const payment = await_result<payment_view>([&](auto done) {
+    sales.find_payment(payment_of_charge(row), row.customer, std::move(done));
+  });
+  if (payment) return true;
+  if (payment.error().code != refusal_code::unknown_payment) {
+    return std::unexpected{payment.error()};
+  }
+  // The engine forgets a payment some days after its booking.
+  return all.with.orders.order_of_payment(payment_of_charge(row)) == row.order;
+}
+
+// A charge that is not paid may or may not have reached the ledger, so it is posted again first.
+// Only one that never did can be refused.
+result<void> finish_charge(api::agency_cloud& all, sale_posting const& row) {
+  if (TRY(is_charge_paid(all, row))) return end_posting(all, row, posting_state::done);
+  if (auto const charged = post_charge(all, row)) {
+    TRY(undo_charge(all, row));
+  } else if (charged.error().code != refusal_code::insufficient_balance) {
+    return charged;
+  }
+  return end_posting(all, row, posting_state::undone);
+}
+
+// Under the customer's lock.
+result<std::vector<sale_posting>> finished_postings(api::agency_cloud& all, account_id customer) {
+  auto rows = stored_postings(all, customer);
+  if (std::ranges::count(rows, posting_state::open, &sale_posting::state) == 0) return rows;
+  for (auto const& each : rows) {
+    if (each.state == posting_state::open) TRY(finish_charge(all, each));
+  }
+  return stored_postings(all, customer);
+}
+
+}  // namespace
+
+std::optional<offices::sales_terms> sales_terms_of(api::agency_cloud& all, account_id user) {
+  return all.back.file.read(
+      [&](sql::connection& db) { return offices::find_sales_terms(db, user); });
+}
+
+result<void> claim_customer(api::agency_cloud& all, account_id user, account_id customer) {
+  return all.back.file.write([&](sql::connection& db, offices::records&) -> result<void> {
+    offices::store_customer(db, customer, user, all.with.time.now());
+    return {};
+  });
+}
+
+std::optional<account_id> seller_of_customer(api::agency_cloud& all, account_id customer) {
+  return all.back.file.read([&](sql::connection& db) { return offices::seller_of(db, customer); });
+}
+
+bool is_customer_of(api::agency_cloud& all, account_id user, account_id customer) {
+  return seller_of_customer(all, customer) == user;
+}
+
+fine_units available_funds(api::agency_cloud& all, account_id user) {
+  auto const funds = all.tasks.money().balance(user);
+  return funds.cash + funds.credit;
+}
+
+std::expected<chepiao::reply, account_sale_error> sell_on_account(
+    api::agency_cloud& all,
+    offices::sales_terms const& terms,
+    order_view const& order,
+    std::function<result<chepiao::reply>(payment_id)> const& pay) {
+  auto const lock = lock_customer(all, order.account);
+  auto const earlier = TRY(finished_postings(all, order.account));
+  // A repeat that has overtaken its first request. The engine answers it, and takes no payment.
+  if (std::ranges::any_of(earlier, [&](sale_posting const& each) {
+        return each.order == order.order && each.payout.empty();
+      })) {
+    return TRY(pay({}));
+  }
+  auto row = with_commission({.user = terms.user,
+                              .customer = order.account,
+                              .order = order.order,
+                              .booking = order.booking(),
+                              .at = all.with.time.now(),
+                              .amount = order.due,
+                              .money = order.money,
+                              .commission_rate = terms.commission_rate,
+                              .state = posting_state::open},
+                             earlier);
+  auto const cost = TRY(to_agency_units(all, row.amount - row.commission, row.money));
+  auto const too_much = account_sale_error{refusal_code::insufficient_balance, cost};
+  // The ledger decides. This only keeps hopeless attempts out of the tables.
+  if (cost > available_funds(all, terms.user)) return std::unexpected{too_much};
+
+  row = TRY(store_posting(all, row));
+  if (auto const charged = post_charge(all, row); !charged) {
+    if (charged.error().code != refusal_code::insufficient_balance) {
+      return std::unexpected{charged.error()};
+    }
+    TRY(end_posting(all, row, posting_state::undone));
+    return std::unexpected{too_much};
+  }
+  auto paid = pay(payment_of_charge(row));
+  static_cast<void>(finish_charge(all, row));  // otherwise finish_open_charges() does it
+  return TRY(std::move(paid));
+}
+
+std::optional<instant> charged_at(api::agency_cloud& all, order_view const& order) {
+  for (auto const& each : stored_postings(all, order.account)) {
+    if (each.order == order.order && each.payout.empty()) return each.at;
+  }
+  return std::nullopt;
+}
+
+result<void> refund_on_account(api::agency_cloud& all,
+                               payout_view const& payout,
+                               std::string const& name) {
+  auto const lock = lock_customer(all, payout.account);
+  auto const earlier = TRY(finished_postings(all, payout.account));
+  auto const known = std::ranges::find(earlier, name, &sale_posting::payout);
+  auto const fresh = sale_posting{.user = account_id{payout.payment.high},
+                                  .customer = payout.account,
+                                  .order = payout.order,
+                                  .booking = payout.order,
+                                  .payout = name,
+                                  .at = all.with.time.now(),
+                                  .amount = minor_units{} - payout.amount,
+                                  .money = payout.money,
+                                  .state = posting_state::done};
+  auto const row =
+      known != earlier.end() ? *known : TRY(store_posting(all, with_commission(fresh, earlier)));
+  return post_to_ledger(all, row, change_funds::reason::fare_refund, name);
+}
+
+void finish_open_charges(api::agency_cloud& all) {
+  for (auto const customer : all.back.file.read(offices::customers_with_open_postings)) {
+    auto const lock = lock_customer(all, customer);
+    if (auto const rows = finished_postings(all, customer); !rows) {
+      report_failure("finishing a sale on account",
+                     std::runtime_error{std::string{row_of(rows.error().code).text_en}});
+    }
+  }
+}
+
+}  // namespace chepiao::agency

@@ -1,0 +1,296 @@
+// Kiosks that sell on account, and the ways in which a refund returns to an agency's funds.
+import { execFileSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { cpSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { Clock, day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
+import { Agency, agencySettings, stationCodes, Terminal } from './agency-office.mjs'
+import { departureOn, order } from './client.mjs'
+import { missingTexts } from './pdf-text.mjs'
+import { importLine, newFolder, removeFolder, Server } from './server.mjs'
+
+export const title = 'resellers: each reaches only its own sales, within its limit, and refunds go to whoever paid'
+
+const contract = JSON.parse(readFileSync(new URL('../../openapi/chepiao.json', import.meta.url), 'utf8'))
+const password = 'drill-password-1'
+const [from, to] = [stationCodes(0), stationCodes(4)]
+const price = 20_000
+const products = [['trade', 80, 'agency'], ['resident', 50, 'counter']]
+  .map(([code, percent, channel]) => `[[product]]\ncode = "${code}"\nname_zh = "${code}"\npercent = ${percent}\nchannels = ["${channel}"]\n`).join('')
+
+async function poll(read, isFinal = Boolean) {
+  const deadline = Date.now() + 30_000
+  let value = await read()
+  while (!isFinal(value) && Date.now() < deadline) value = await pause(20).then(read)
+  return value
+}
+
+class Operator {
+  folder = newFolder('resellers')
+  // Two months from now, so that no date depends on the day of the run.
+  clock = new Clock(new Date(Date.now() + 62 * day).toISOString().slice(0, 8) + '10T02:00:00Z')
+  server = new Server(join(this.folder, 'data'), ...agencySettings)
+  tokens = {}
+  travellers = 0
+
+  async start() {
+    this.server.env = this.clock.environment()
+    await this.server.start()
+    this.agency ??= new Agency(this.server)
+  }
+
+  async stop() {
+    this.agency?.close()
+    await this.server.stop()
+    removeClockFiles(this.server.process.pid)
+  }
+
+  async restart(meanwhile) {
+    await this.stop()
+    meanwhile()
+    this.tokens = {}
+    await this.start()
+  }
+
+  async call(user, method, path, body, key = randomUUID()) {
+    this.tokens[user] ??= await this.agency.client.signIn(user)
+    return this.agency.client.call(method, `/api/v1/${path}`, { body, key, token: this.tokens[user] })
+  }
+
+  async must(...request) {
+    const { status, body, text } = await this.call(...request)
+    if (status >= 300) throw new Error(`${request.slice(0, 3)}: ${status} ${text}`)
+    return body
+  }
+
+  addKiosk = (name, terms) => this.must('head', 'PUT', `admin/resellers/${name}`, { password, ...terms })
+  departure = async (ahead) => (await departureOn(this.agency.client, from, to, this.clock.date(ahead))).id
+  sale = async (ahead) => order(await this.departure(ahead), from, to, ++this.travellers)
+  hold = async (kiosk, ahead = 10) => this.must(kiosk, 'POST', 'admin/counter/orders', await this.sale(ahead))
+  pay = (kiosk, { order_id: id }, key) => this.call(kiosk, 'POST', `admin/orders/${id}/payments`, { method: 'counter' }, key)
+  sell = async (kiosk, ahead) => (await this.pay(kiosk, await this.hold(kiosk, ahead))).body
+  balance = async (kiosk) => (await this.must(kiosk, 'GET', 'admin/counter/account')).balance.amount
+  statement = (kiosk, query = '') => this.call(kiosk, 'GET', `admin/counter/account/statement${query}`)
+
+  /** Reading the resellers credits what is due, also to other agency users. */
+  async funds(user) {
+    await this.must('head', 'GET', 'admin/resellers')
+    return Math.round(100 * (await this.must('head', 'GET', `admin/agency/members/${user}`)).balance)
+  }
+
+  /** Returns the order that a task has paid for. */
+  async ticketByTask(ahead) {
+    const task = async (type, params) => {
+      const { task_id: id } = await this.must('publisher', 'POST', 'tasks', { type, params })
+      return poll(() => this.must('publisher', 'GET', `tasks/${id}`), ({ ended_at: at }) => at)
+    }
+    const passengers = [{ name: '张三', idNo: `E2000000${++this.travellers % 10}`, idType: 'PP' }]
+    const { pnr } = await task('book_pnr', { from, to, date: this.clock.date(ahead), train: 'X1', class: 'O', passengers })
+    await task('issue_ticket', { pnr })
+    return (await this.must('buyer', 'GET', 'orders')).orders[0]
+  }
+}
+
+async function ownSalesOnly(check, operator) {
+  await operator.addKiosk('first', { commission_rate: 750, credit_limit: 1_000_000 })
+  await operator.addKiosk('second', { commission_rate: 0, credit_limit: 1_000_000 })
+  const sold = await operator.sell('first')
+  const byClerk = await operator.hold('head')
+  const { permissions } = (await operator.must('head', 'GET', 'admin/roles')).roles.find(({ name }) => name === 'agency_reseller')
+  const routes = Object.entries(contract.paths).flatMap(([path, item]) => Object.entries(item).map(([method, { operationId: id, requestBody }]) => ({ id, method: method.toUpperCase(), path, body: requestBody && {} })))
+  const ask = (kiosk, { method, path, body }, name) => operator.call(kiosk, method, path.slice('/api/v1/'.length).replace(/\{(id|reference)\}/, name).replace(/\{\w+\}/g, '1'), body)
+  const ofObjects = routes.filter(({ id, path }) => permissions.includes(id) && path.includes('{'))
+  const leaks = []
+  for (const route of ofObjects) {
+    const nothing = await ask('second', route, '0123456789abcdef0123456789abcdef')
+    for (const name of [sold.order_id, sold.reference, byClerk.order_id]) {
+      const { body, text } = await ask('second', route, name)
+      if (body?.code !== 'unknown_order' || text !== nothing.text) leaks.push(`${route.id}: ${text}`)
+    }
+  }
+  check(`all ${ofObjects.length} routes of the role refuse another's order as they refuse none`, ofObjects.length > 10 && leaks.length === 0, leaks.join('\n'))
+  const others = routes.filter(({ id, path }) => !permissions.includes(id) && /^\/api\/v1\/admin\/(counter|orders|bookings|resellers|shifts|vouchers?)/.test(path))
+  const opened = []
+  for (const route of others) if ((await ask('first', route, sold.order_id)).body?.code !== 'not_allowed') opened.push(route.id)
+  check('the rest of the counter is closed to it', others.length > 20 && opened.length === 0, opened.join())
+  const finds = async (kiosk, q) => (await operator.must(kiosk, 'POST', 'admin/order-searches', { q })).orders.length
+  const found = []
+  for (const q of [sold.reference, sold.tickets[0].ticket_id, 'E10000001', '旅客']) found.push([await finds('first', q), await finds('second', q)].join(':'))
+  check('a search finds only its own', found.join() === '1:0,1:0,1:0,1:0', found.join())
+  const listed = async (kiosk) => (await operator.must(kiosk, 'GET', 'admin/counter/account/sales')).sales.length
+  check('and so do its list and statement', (await listed('first')) === 1 && (await listed('second')) === 0 && (await operator.statement('second')).body.lines.length === 0)
+  const own = await operator.sell('second')
+  const mixed = await operator.call('second', 'POST', `admin/bookings/${own.order_id}/refunds`, { ticket_ids: [sold.tickets[0].ticket_id] })
+  check("another's ticket cannot be named in a body", mixed.body.code === 'unknown_ticket', mixed.text)
+  const staff = await operator.call('head', 'PUT', 'admin/resellers/head', { commission_rate: 0, credit_limit: 0 })
+  check('staff do not become resellers', staff.body.code === 'not_allowed', staff.text)
+
+  const quote = async (product) => {
+    const sale = await operator.sale(10)
+    return (await operator.call('first', 'POST', 'admin/counter/order-quotes', { ...sale, legs: [{ ...sale.legs[0], product }] })).body
+  }
+  check("it sells the agencies' fares, and not the counter's", (await quote('trade')).total?.amount === 16_000 && (await quote('resident')).code === 'product_not_offered')
+  const { shifts } = await operator.must('head', 'GET', 'admin/shifts')
+  const cash = await operator.must('head', 'GET', `admin/counter/orders/${sold.order_id}/cash`)
+  check('its sales are in no drawer', shifts.length === 0 && cash.movements.length === 0, JSON.stringify([shifts, cash]))
+}
+
+async function limit(check, operator) {
+  await operator.addKiosk('small', { commission_rate: 1000, credit_limit: 40_000 })
+  const holds = []
+  for (let i = 0; i < 6; ++i) holds.push(await operator.hold('small'))
+  const answers = await Promise.all(holds.flatMap((held) => [0, 1].map(() => operator.pay('small', held, `pay-${held.order_id}`))))
+  const paid = new Set(answers.filter(({ status }) => status === 200).map(({ body }) => body.order_id))
+  check('sales and their repeats race for the last credit, and two win', paid.size === 2 && answers.filter(({ status }) => status === 200).length === 4 && (await operator.balance('small')) === -36_000, answers.map(({ status }) => status).join())
+  const unpaid = holds.find(({ order_id: id }) => !paid.has(id))
+  const { body, text } = await operator.pay('small', unpaid)
+  check('the next is refused with the amounts', body.code === 'insufficient_balance' && body.available.amount === 4000 && body.missing.amount === 14_000 && /140/.test(body.detail) && /140/.test(body.detail_zh), text)
+  const [first, second] = paid
+  await operator.must('small', 'POST', `admin/counter/orders/${first}/void`, {})
+  check('a void gives back the price and takes back the commission', (await operator.balance('small')) === -18_000)
+  const reused = await operator.pay('small', unpaid, `pay-${first}`)
+  check('a payment that the engine refuses costs nothing', reused.body.code === 'idempotency_key_reused' && (await operator.balance('small')) === -18_000, reused.text)
+  await operator.must('head', 'PUT', 'admin/resellers/small', { commission_rate: 2000, credit_limit: 40_000, active: false })
+  check('a suspended kiosk sells nothing', (await operator.pay('small', unpaid)).body.code === 'reseller_suspended')
+  const { order: refunded } = await operator.must('small', 'POST', `admin/bookings/${second}/refunds`, { ticket_ids: [holds.find(({ order_id: id }) => id === second).tickets[0].ticket_id] })
+  check('but refunds, at the rate of the sale', (await operator.balance('small')) === -0.9 * (price - refunded.refunded.amount), JSON.stringify(refunded.refunded))
+}
+
+/** The two states that a crash between the journals can leave, made from copies of the data. */
+async function crashes(check, operator) {
+  const { data } = operator.server
+  const reopenLastCharge = () => execFileSync('sqlite3', [join(data, 'agency.db'), 'UPDATE sale_postings SET state = 0 WHERE number = (SELECT max(number) FROM sale_postings)'])
+  await operator.addKiosk('unlucky', { commission_rate: 1000, credit_limit: 20_000 })
+  const held = await operator.hold('unlucky')
+  const before = `${data}-before`
+  await operator.restart(() => cpSync(data, before, { recursive: true }))
+  await operator.pay('unlucky', held, 'once')
+  await operator.restart(() => {
+    for (const name of ['agency', 'agency.db']) {
+      removeFolder(join(before, name))
+      cpSync(join(data, name), join(before, name), { recursive: true })
+    }
+    removeFolder(data)
+    cpSync(before, data, { recursive: true })
+    reopenLastCharge()
+  })
+  check('a charge whose order was not paid is given back', (await operator.balance('unlucky')) === 0)
+  const again = await operator.pay('unlucky', held, 'once')
+  await operator.restart(reopenLastCharge)
+  const repeat = await operator.pay('unlucky', held, 'once')
+  check('and one whose order was paid stays, once', again.body.status === 'TICKETED' && repeat.status === 200 && (await operator.balance('unlucky')) === -18_000, again.text + repeat.text)
+}
+
+async function disruption(check, operator) {
+  const sold = await operator.sell('first', 12)
+  const before = await operator.balance('first')
+  await operator.must('head', 'POST', `admin/departures/${await operator.departure(12)}/cancel`, {})
+  const listed = await poll(async () => (await operator.must('first', 'GET', 'admin/counter/account/sales')).sales, ([latest]) => latest.disrupted)
+  check('a cancelled train flags that sale', listed.map(({ disrupted }) => disrupted).join() === 'true,false', JSON.stringify(listed))
+  const notice = await poll(async () => (await operator.must('first', 'GET', 'agency/notices')).notices.find(({ title_en: text }) => text.includes(sold.reference)))
+  check("and is in the kiosk's inbox", Boolean(notice))
+  await operator.call('first', 'POST', `admin/bookings/${sold.order_id}/refunds`, { ticket_ids: [sold.tickets[0].ticket_id] })
+  check('its refund reverses the sale', (await operator.balance('first')) === before + 18_500)
+}
+
+/** `payers` are [user, order, what a refund of 100 gives them]. */
+async function liveRefunds(check, operator, payers) {
+  for (const [user, { order_id: id, tickets }, share] of payers) {
+    const before = await operator.funds(user)
+    const credit = { ticket_ids: [tickets[0].ticket_id], as_credit: true }
+    const refused = [await operator.call('head', 'POST', `admin/bookings/${id}/refunds`, credit), await operator.call('head', 'POST', `admin/orders/${id}/refunds`, { ...credit, reason: 'other' })]
+    if (user === 'publisher') refused.push(await operator.call('buyer', 'POST', `bookings/${id}/refunds`, credit))
+    check(`what ${user} paid is not refunded as credit`, refused.every(({ body }) => body.code === 'credit_not_available'), refused.map(({ text }) => text).join())
+    await operator.must('head', 'POST', `admin/orders/${id}/refunds`, { reason: 'other', amount: 10_000 })
+    await operator.must('head', 'POST', `admin/counter/orders/${id}/fee-returns`, { reason: 'other', amount: 2000 })
+    const paidOut = await operator.must('head', 'POST', `admin/counter/orders/${id}/payouts`, {})
+    // The server may have credited it by now.
+    const due = (await operator.must('head', 'GET', 'admin/payouts')).payouts.filter(({ order_id: of }) => of === id)
+    const byHand = await Promise.all(due.map(({ payout_id: payout }) => operator.call('head', 'POST', `admin/payouts/${payout}/settle`, { reference: 'bank' })))
+    check('nor paid out at a counter or by hand', paidOut.cash_paid_out.amount === 0 && byHand.every(({ body }) => body?.code === 'paid_from_agency_funds'), byHand.map(({ text }) => text).join())
+    check('a refund by staff and a returned fee reach the payer', (await operator.funds(user)) === before + 120 * share)
+  }
+}
+
+async function pastRefunds(check, operator, payers) {
+  for (const [user, { order_id: id }, share, refundedBefore] of payers) {
+    const before = await operator.funds(user)
+    const credit = await operator.call('head', 'POST', `admin/orders/${id}/refunds`, { reason: 'other', as_credit: true })
+    const voucher = await operator.call('head', 'POST', 'admin/vouchers', { amount: 100, reason: 'Fees', fees_of: refundedBefore.order_id })
+    check(`weeks later, what ${user} paid becomes no voucher`, [credit, voucher].every(({ body }) => body.code === 'credit_not_available'), credit.text + voucher.text)
+    const { due } = await operator.must('head', 'GET', `admin/bookings/${id}/compensation`)
+    await operator.must('head', 'PUT', `admin/bookings/${id}/compensation`, { due: due.amount })
+    await operator.must('head', 'POST', `admin/counter/orders/${refundedBefore.order_id}/fee-returns`, { reason: 'other', amount: 4000 })
+    const cash = await operator.must('head', 'GET', `admin/counter/orders/${id}/cash`)
+    check('compensation and fees reach the payer, and no cash is due', due.amount === 10_000 && cash.due.amount === 0 && (await operator.funds(user)) === before + 140 * share, JSON.stringify([due, cash]))
+  }
+}
+
+async function refundsAndStatements(check, operator) {
+  await operator.addKiosk('harbour', { commission_rate: 750, credit_limit: 1_000_000, company: 'Harbour Kiosk' })
+  await operator.must('head', 'POST', 'admin/agency/members/harbour/funds', { kind: 'recharge', amount: '500', remark: '=Deposit' })
+  const scheme = { enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 60, percent: 50 }], minimum: 0, claim_days: 90, excused_causes: [], ignore_announced: false, pass_shares: [] }
+  await operator.must('head', 'PUT', 'admin/compensation/scheme', scheme)
+  const agent = new Terminal(operator.folder, await operator.agency.newTerminal('A1'), operator.server.port)
+  const { env } = process
+  process.env = operator.clock.environment()
+  agent.start()
+  process.env = env
+  let byTask
+  try {
+    await agent.works()
+    byTask = [await operator.ticketByTask(1), await operator.ticketByTask(1)]
+  } finally {
+    await agent.stop('SIGKILL')
+    removeClockFiles(agent.process.pid)
+  }
+  const byKiosk = [await operator.sell('harbour', 1), await operator.sell('harbour', 1)]
+  await operator.must('head', 'POST', 'admin/shifts', { opening_float: 100_000 })
+  await liveRefunds(check, operator, [['publisher', byTask[0], 100], ['harbour', byKiosk[0], 92.5]])
+
+  const late = await operator.departure(1)
+  await operator.restart(() => operator.clock.advance(day + 12 * hour))
+  await operator.must('head', 'POST', `admin/departures/${late}/delay`, { minutes: 90 })
+  const month = operator.clock.date().slice(0, 7)
+  // A departure closes at the first start, and its orders leave the engine some days after that.
+  for (const days of [15, 15]) {
+    await operator.restart(() => operator.clock.advance(days * day))
+    await operator.statement('harbour')
+  }
+  const inMemory = await poll(() => operator.server.metric('orders_in_memory'), (count) => count === 0)
+  check('a month later the orders have left the engine', inMemory === 0, inMemory)
+  const closed = await operator.statement('harbour', `?month=${month}`)
+  const totals = ({ body }) => ['opening', 'sales', 'refunds', 'commission', 'payments', 'closing'].map((name) => body[name].amount).join()
+  check('a statement adds up', closed.body.final && totals(closed) === '0,-40000,12000,2100,50000,24100', closed.text)
+  await pastRefunds(check, operator, [['publisher', byTask[1], 100, byTask[0]], ['harbour', byKiosk[1], 92.5, byKiosk[0]]])
+  const next = await operator.statement('harbour')
+  check('later refunds are in the next month', (await operator.statement('harbour', `?month=${month}`)).text === closed.text && totals(next) === '24100,0,14000,-1050,0,37050', next.text)
+  const file = (format) => operator.call('head', 'GET', `admin/resellers/harbour/statement?month=${month}&format=${format}&lang=en`)
+  const [csv, pdf, xlsx] = [await file('csv'), await file('pdf'), await file('xlsx')]
+  check('its files have the same figures', /Closing balance,,,241\.00/.test(csv.text) && csv.text.includes("'=Deposit") && xlsx.text.startsWith('PK')
+    && missingTexts(pdf.bytes, ['Harbour Kiosk', month, '241.00', byKiosk[0].reference]).length === 0, csv.text)
+  check('a month must be one', (await operator.statement('harbour', '?month=2027-13')).body.field === 'month')
+  const { days } = await operator.must('head', 'GET', `admin/cash-reconciliation?from=${month}-01&until=${operator.clock.date()}`)
+  check('none of it is cash outside shifts', days.length > 0 && days.every(({ outside_shifts: outside }) => outside.amount === 0), JSON.stringify(days))
+}
+
+export async function drill(check) {
+  const operator = new Operator()
+  importLine(operator.folder, { seats: 100, code: stationCodes, files: { 'products.toml': products } })
+  await operator.start()
+  try {
+    await operator.agency.open({ buyerBalance: 0 })
+    await ownSalesOnly(check, operator)
+    await limit(check, operator)
+    await disruption(check, operator)
+    await refundsAndStatements(check, operator)
+    if (!operator.server.database) await crashes(check, operator)
+    await operator.stop()
+    const { clean, out } = operator.server.verify()
+    check('the journals verify', clean, out)
+  } finally {
+    await operator.stop()
+    removeFolder(operator.folder)
+  }
+}
