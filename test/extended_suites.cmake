@@ -68,6 +68,7 @@ set(extended_suites
   "console/product-reports          back_office/reports"
   "console/products                 drill/products"
   "console/reports                  drill/reports"
+  "console/reseller                 drill/resellers walk"
   "console/rural-road               console/driver server/api walk"
   "console/settings                 drill/pricing"
   "console/setup                    console/journey drill/first-run"

@@ -11,6 +11,7 @@ interface Access {
   worksHere: boolean
   hasBranchOnly?: boolean
   lacksSecondFactor?: boolean
+  isReseller?: boolean
 }
 
 const storageKey = 'chepiao.access'
@@ -25,6 +26,7 @@ export const useAccessStore = defineStore('access', () => {
   const worksHere = computed(() => current.value?.worksHere === true)
   const hasBranchOnly = computed(() => current.value?.hasBranchOnly === true)
   const lacksSecondFactor = computed(() => current.value?.lacksSecondFactor === true)
+  const isReseller = computed(() => current.value?.isReseller === true)
 
   const may = (operation: string) => permissions.value.has(operation)
 
@@ -41,6 +43,7 @@ export const useAccessStore = defineStore('access', () => {
       worksHere: isStaff,
       hasBranchOnly: isStaff && roles.every(({ scope }) => scope !== '/'),
       lacksSecondFactor: answer.second_factor_missing,
+      ...(roles.some(({ role }) => role === 'agency_reseller') && { isReseller: true }),
     }
     if (isStaff) localStorage.setItem(storageKey, JSON.stringify(current.value))
     else forget()
@@ -56,7 +59,7 @@ export const useAccessStore = defineStore('access', () => {
     { immediate: true },
   )
 
-  return { known, worksHere, hasBranchOnly, lacksSecondFactor, may, refresh }
+  return { known, worksHere, hasBranchOnly, lacksSecondFactor, isReseller, may, refresh }
 })
 
 function stored(): Access | undefined {

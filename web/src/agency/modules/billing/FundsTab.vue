@@ -10,14 +10,14 @@ import FilterBar from '@/console/ui/FilterBar.vue'
 import FormField from '@/console/ui/FormField.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useLive } from '../../shared/live'
-import { signedYuan } from './amounts'
+import { signedAmount } from './amounts'
 import { listFunds, rootOf, userQueryOf, type FundsRow, type Payer } from './api'
 import ExportMenu from './ExportMenu.vue'
 import { useDays } from './useDays'
 
 const { payer } = defineProps<{ payer: Payer }>()
 
-const kinds = ['recharge', 'deduction', 'refund', 'fare_refund', 'correction']
+const kinds = ['recharge', 'deduction', 'refund', 'fare_refund', 'sale', 'commission', 'correction']
 
 const { t } = useI18n()
 const format = useFormat()
@@ -44,7 +44,7 @@ const columns = computed((): Column<FundsRow>[] => [
   { id: 'at', header: t('a.billing.time'), text: (row) => format.dateTime(row.at) },
   ...(payer.isOwn || payer.user ? [] : [{ id: 'user', header: t('a.ui.user') }]),
   { id: 'kind', header: t('a.billing.kind'), text: (row) => t(topUpOf(row) ? 'a.billing.topUp.action' : row.passed_on ? 'a.billing.change.passedOn' : `a.billing.kinds.${row.kind}`) },
-  { id: 'amount', header: t('a.billing.amount'), numeric: true, text: (row) => signedYuan(row.amount) },
+  { id: 'amount', header: t('a.billing.amount'), numeric: true, text: (row) => signedAmount(row.amount) },
   { id: 'staff', header: t('a.billing.operator'), secondary: true },
   { id: 'remark', header: t('a.billing.remark'), secondary: true },
 ])

@@ -2,7 +2,7 @@
 // The end of a refund or change: the money to hand back, the printout, and the way out of the dialog.
 import { computed, onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Money } from '@/api/types'
-import { shareName, type RefundShare } from '@/features/order/refundShare'
+import { agencyFunds, shareName, type RefundShare } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -35,7 +35,7 @@ onMounted(() => done.value?.$el.focus())
       <span class="font-medium">{{ tender.code === 'card' ? $t('c.counter.tender.backToCard') : $t('c.counter.tender.backAs', { tender: tenderName(tender) }) }}</span>
       <span class="text-3xl font-semibold text-rail-deep" :data-amount="`back-${tender.code}`">{{ money(amount) }}</span>
     </p>
-    <p v-for="(share, index) in shares?.filter(({ tender }) => !tender)" :key="index" class="flex items-baseline justify-between gap-4">
+    <p v-for="(share, index) in shares?.filter(({ tender }) => !tender || tender.code === agencyFunds)" :key="index" class="flex items-baseline justify-between gap-4">
       <span>{{ $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
       <span class="font-semibold">{{ money(share.amount) }}</span>
     </p>

@@ -34,7 +34,8 @@ const emit = defineEmits<{ close: [] }>()
 
 useAdmissionStore()
 const format = useFormat()
-const takesCash = useAccessStore().may('takeCash')
+const access = useAccessStore()
+const takesCash = access.may('takeCash')
 const id = props.booking.booking_id
 const journeys = changeableJourneys(props.booking)
 const chosenId = ref(props.journeyId ?? journeys[0]?.journey_id ?? '')
@@ -58,7 +59,7 @@ const { confirm, confirmed, finish, retry, quote, quoted, shift, result, pending
     return made.order.status === 'RESERVED' ? { ...made, order: await counterApi.order(made.order.order_id) } : made
   },
 })
-const lacksShift = computed(() => takesCash && Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
+const lacksShift = computed(() => takesCash && !access.isReseller && Boolean(quote.value?.to_pay.amount) && !shift.pending && !shift.data)
 
 const tender = shallowRef<{ amount?: number; change: Money }>()
 

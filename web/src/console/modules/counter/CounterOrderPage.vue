@@ -84,14 +84,14 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
         </div>
         <div class="min-w-0 space-y-4">
           <PageSection v-if="unpaid && access.may('takeCash') && !shift.pending" :heading="$t('c.counter.payment')">
-            <TenderForm v-if="shift.data" :key="unpaid.order_id" :order="unpaid" @tender="(amount, change) => (tender = { orderId: unpaid!.order_id, amount, change })" @changed="booking.reload" />
+            <TenderForm v-if="shift.data || access.isReseller" :key="unpaid.order_id" :order="unpaid" @tender="(amount, change) => (tender = { orderId: unpaid!.order_id, amount, change })" @changed="booking.reload" />
             <RouterLink v-else to="/counter" class="link">{{ $t('c.counter.needsShift') }}</RouterLink>
           </PageSection>
           <UiNotice v-if="taken?.amount" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
           <PrintButtons :order="currentOrder(data)" :tendered="taken?.amount" :has-receipt="cash?.hasReceipt" shortcut />
           <OrderCash ref="cash" :booking="data" @corrected="afterSale" />
           <BookingHistory :booking="data" />
-          <RouterLink :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
+          <RouterLink v-if="!access.isReseller" :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
         </div>
       </div>
       <AfterSaleDialogs v-model="step" :booking="data" :is-stale="booking.pending" @changed="afterSale" />

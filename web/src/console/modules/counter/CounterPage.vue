@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The counter: sales within the clerk's open shift.
+// The counter: sales within the clerk's open shift, or on a reseller's account.
 import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -11,6 +11,7 @@ import { toast } from '../../composables/toast'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
+import ResellerFunds from '../resellers/ResellerFunds.vue'
 import { counterApi, type Shift } from './api'
 import CashTransferDialog from './CashTransferDialog.vue'
 import CloseShiftDialog from './CloseShiftDialog.vue'
@@ -28,6 +29,8 @@ const router = useRouter()
 const access = useAccessStore()
 const shift = useOwnShift()
 const catalog = useResource(counterApi.products)
+const canSell = computed(() => access.isReseller || Boolean(shift.data && !shift.data.automatic))
+const funds = useTemplateRef('funds')
 const sellsCards = computed(() => shift.data && !shift.data.automatic && cardsOf(catalog.data).length > 0 && access.may('createCounterCardOrder'))
 const flow = useTemplateRef('flow')
 const dialog = ref<'find' | 'close' | 'transfer'>()
@@ -54,9 +57,10 @@ useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(
       <RouterLink v-if="shift.data" :to="`/shifts/${shift.data.shift_id}`" class="link" data-amount="drawer">
         {{ $t('c.counter.shift.number', { id: shift.data.shift_id }) }}
       </RouterLink>
+      <ResellerFunds v-if="access.isReseller" ref="funds" />
     </template>
     <template #actions>
-      <UiButton v-if="shift.data && !shift.data.automatic" aria-keyshortcuts="F2" @click="newSale">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
+      <UiButton v-if="canSell" aria-keyshortcuts="F2" @click="newSale">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
       <UiButton v-if="access.may('searchOrders')" aria-keyshortcuts="F3" @click="find">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
       <UiButton v-if="sellsCards" aria-keyshortcuts="F9" @click="newCardSale">{{ $t('c.counter.card.sell') }} <KeyHint name="F9" /></UiButton>
       <UiButton v-if="shift.data && access.may('transferCash')" @click="dialog = 'transfer'">{{ $t('c.counter.transfer.title') }}</UiButton>
@@ -64,7 +68,7 @@ useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(
     </template>
     <UiProblem :problem="catalog.problem" :retry="catalog.reload" />
     <AsyncContent v-slot="{ data }" :of="shift">
-      <SaleFlow v-if="data && !data.automatic" ref="flow" :catalog="catalog.data" @reload-catalog="catalog.reload" />
+      <SaleFlow v-if="canSell" ref="flow" :catalog="catalog.data" @reload-catalog="catalog.reload" @settled="funds?.reload()" />
       <OpenShiftForm v-else :takes-over="Boolean(data)" @opened="shift.reload" />
     </AsyncContent>
     <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />

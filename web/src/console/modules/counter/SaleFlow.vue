@@ -23,7 +23,7 @@ import { useRequestWait } from './typeAhead'
 
 const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 // The page stays open all day, during which products and their prices can change.
-const emit = defineEmits<{ reloadCatalog: [] }>()
+const emit = defineEmits<{ reloadCatalog: []; settled: [] }>()
 
 const sale = useSessionStorage<{ orderId?: string; tendered?: number; change?: Money; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
@@ -48,6 +48,7 @@ function held(now: Order) {
 function changed(now: Order) {
   if (now.status === 'CANCELLED') return reset()
   justPaid.value = now.status === 'TICKETED'
+  emit('settled')
   order.data = now
   void order.reload() // also aborts a read that still shows the hold
 }
@@ -60,6 +61,7 @@ function reset(next: typeof kind.value = 'tickets') {
   void order.reload()
   ++round.value
   emit('reloadCatalog')
+  emit('settled') // the sale may have been voided
 }
 
 // Seats that are held, or may be, have to be paid for or released first.

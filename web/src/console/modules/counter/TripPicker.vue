@@ -9,6 +9,7 @@ import { useResource } from '../../composables/useResource'
 import EmptyState from '../../ui/EmptyState.vue'
 import FormField from '../../ui/FormField.vue'
 import LoadingRows from '../../ui/LoadingRows.vue'
+import { salesChannel } from './api'
 import { trainsOf, type Offer } from './offer'
 import OfferGrid from './OfferGrid.vue'
 import StationField from './StationField.vue'
@@ -29,7 +30,7 @@ const dateField = useTemplateRef('dateField')
 const grid = useTemplateRef('grid')
 
 const date = useTypedDate(typedDate)
-const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: 'counter' as const } : undefined))
+const query = computed(() => (from.value && to.value && date.value ? { from: from.value.code, to: to.value.code, date: date.value, channel: salesChannel() } : undefined))
 const queryText = computed(() => JSON.stringify(query.value))
 
 // Direct departures come first, and are sold even while the planner is overloaded.

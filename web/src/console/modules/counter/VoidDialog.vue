@@ -1,9 +1,11 @@
 <script setup lang="ts">
 // Voids a sale, and says what to hand back. Render it with v-if.
-import { onMounted, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
+import { computed, onMounted, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { agencyFunds, type RefundShare } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -15,6 +17,10 @@ import { ignoreHeldEnter } from './useShortcuts'
 const { order } = defineProps<{ order: Order }>()
 const emit = defineEmits<{ close: []; voided: [] }>()
 
+const { isReseller } = useAccessStore()
+const shares = computed((): RefundShare[] | undefined =>
+  isReseller ? [{ method: 'counter', tender: { code: agencyFunds, name: '', name_en: '' }, amount: order.total }] : order.paid_by_voucher && [{ method: 'voucher', amount: order.paid_by_voucher }],
+)
 const result = shallowRef<CounterResult>()
 const { run, pending, problem } = useAsyncAction(async () => (result.value = await counterApi.voidSale(order.order_id)))
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
@@ -29,7 +35,7 @@ onMounted(() => submit.value?.$el.focus())
 
 <template>
   <UiDialog :heading="$t('c.counter.void.of', { reference: order.reference })" @close="close">
-    <AfterSaleResult v-if="result" :text="$t('c.counter.void.done')" :result="result" :is-resumed="false" :shares="order.paid_by_voucher && [{ method: 'voucher', amount: order.paid_by_voucher }]" @done="close">
+    <AfterSaleResult v-if="result" :text="$t('c.counter.void.done')" :result="result" :is-resumed="false" :shares="shares" @done="close">
       <p v-if="order.paid_by_voucher">{{ $t('c.counter.voucher.backToVoucher') }}</p>
     </AfterSaleResult>
     <form v-else class="space-y-4" @submit.prevent="run()" @keydown="ignoreHeldEnter">

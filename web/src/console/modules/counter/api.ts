@@ -3,6 +3,7 @@ import type { Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
 import { orderIdOf } from '@/features/itinerary/bookingTickets'
 import { isSelectable } from '@/features/product/extraChoice'
+import { useAccessStore } from '@/stores/access'
 
 export type BookingChange = Schemas['BookingChange']
 export type BookingRefund = Schemas['BookingRefund']
@@ -13,15 +14,18 @@ export type ExtrasChange = Schemas['ExtrasChange']
 export type NewCounterOrder = Schemas['NewCounterOrder']
 export type Shift = Schemas['Shift']
 
+// Whose fares and quotas the user sells.
+export const salesChannel = (): 'agency' | 'counter' => (useAccessStore().isReseller ? 'agency' : 'counter')
+
 const payOutQuery = (payOut: boolean) => ({ pay_out: payOut ? undefined : false, tenders: 'all' as const })
 const orderIdIn = ({ tickets }: ExtrasChange) => orderIdOf(tickets[0]!)
 
 export const counterApi = {
   hold: (body: NewCounterOrder, key: string) => post('/admin/counter/orders', { body, key }),
   orderCard: (body: Schemas['NewCounterCardOrder'], key: string) => post('/admin/counter/card-orders', { body, key }),
-  products: (signal: AbortSignal) => get('/products', { query: { channel: 'counter' }, signal }),
+  products: (signal: AbortSignal) => get('/products', { query: { channel: salesChannel() }, signal }),
   extras: async ({ departure_id: id, ...ride }: { departure_id: string; from: string; to: string; class: string }, signal: AbortSignal) =>
-    (await get('/departures/{id}/extras', { path: { id }, query: { ...ride, channel: 'counter' }, signal })).extras.filter(isSelectable),
+    (await get('/departures/{id}/extras', { path: { id }, query: { ...ride, channel: salesChannel() }, signal })).extras.filter(isSelectable),
   redeem: (id: string, code: string, key: string) => post('/admin/counter/orders/{id}/vouchers', { path: { id }, body: { code }, key }),
   voucher: (id: string, signal: AbortSignal) => get('/admin/counter/orders/{id}/voucher', { path: { id }, signal }),
   order: (id: string, signal?: AbortSignal) => get('/admin/orders/{id}', { path: { id }, signal }),

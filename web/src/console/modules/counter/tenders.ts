@@ -40,5 +40,6 @@ export function useTenders({ cached = false } = {}) {
   const request = useResource(async (signal) => {
     if (!cached || !terms.value) terms.value = access.may('listTenders') ? await counterApi.terms(signal) : undefined
   })
-  return { tenders: computed(() => terms.value?.tenders ?? [cashTender]), terms, request }
+  // A reseller's account pays the operator, however its customer pays.
+  return { tenders: computed(() => (access.isReseller ? undefined : terms.value?.tenders) ?? [cashTender]), terms, request }
 }
