@@ -4,7 +4,9 @@
 // It returns what is wrong, or nothing. A breach with an amount `by` can be excused up to a margin: see exemptions.mjs.
 import { channels } from './channels.mjs'
 import { driversOf, extras, fares, feeFreeDelayMinutes, hour, pass, rateOf, services } from './company.mjs'
+import { pnrMismatch } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
+import { partyJobChecks } from './party-jobs.mjs'
 import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
 import { limitOf, usedToday } from './staff.mjs'
@@ -100,6 +102,7 @@ const oneAnswer = {
     needs: 'listing',
     check: misListed,
   },
+  'a PNR equals its booking': { eachBooking: ({ booking }, world) => booking.pnr && pnrMismatch(booking, world) },
   'a ticket shows the expected time': {
     eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket) && !ticket.isUnseated), (ticket) =>
       differs(rideText(ticket), new Date(ticket.expected), new Date(tally.departs(ticket)))),
@@ -249,7 +252,7 @@ const money = {
     needs: 'waived',
     check: ({ booking, waived }, { touched }) => below('returned', touched.get(booking).net - booking.net, sum(waived, (ticket) => ticket.price)),
   },
-  'balances, vouchers, the provider and the reports agree with the bookings': {
+  'balances, vouchers, statements, the provider and the reports agree with the bookings': {
     needs: 'figures',
     check: ({ figures }, { stage }) => first(figures, (figure) => differs(...figure))
       || first(stage.provider.record, ({ brought, returned }) => above('returned by the provider', returned, brought)),
@@ -346,6 +349,7 @@ const lastMessage = {
     needs: 'misbeliefs',
     eachBooking: ({ booking, misbeliefs }) => misbeliefs.get(booking),
   },
+  "a PNR's last notice has its trains": { needs: 'noticedTrains', check: ({ noticedTrains }) => differs('trains', ...noticedTrains) },
   'the lists of driver and gate have everybody with a ticket': {
     needs: 'manifest',
     check: ({ manifest: { run, tickets } }, { tally }) => differs('passengers', tickets.map((ticket) => `${ticket.ticket_id} ${ticket.seat}`).sort(),
@@ -406,3 +410,4 @@ const byLaw = {
 }
 
 export const checks = Object.entries(byLaw).flatMap(([law, named]) => Object.entries(named).map(([name, check]) => ({ law, name, ...check })))
+  .concat(partyJobChecks)

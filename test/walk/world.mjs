@@ -1,7 +1,9 @@
 // The state of one run: the bookings as their buyers see them, and the money that the walk has handed over.
 import { dateOf, day, epoch, rateOf, seatClass, shiftOf } from './company.mjs'
+import { readPnr } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { isExplained } from './refusals.mjs'
+import { payOnAccount } from './resellers.mjs'
 import { Refusal, until } from './stage.mjs'
 import { isHeld, stopIndex, Tally } from './tally.mjs'
 
@@ -87,6 +89,8 @@ export class World {
   given = []
   /** By account: what staff have added to its balance. */
   topUps = {}
+  /** By kiosk: see resellers.mjs. */
+  kioskAccounts = {}
   watchJobs = new Set()
   /** The ids of the tickets that have got compensation. */
   compensated = new Set()
@@ -188,14 +192,16 @@ export class World {
       return ticket
     }))
     booking.changing = undefined
+    if (booking.pnr) booking.pnrView = await readPnr(this, booking)
   }
 
   async readAll(bookings, options) {
     for (const booking of bookings) await this.read(booking, options)
   }
 
-  /** Pays what is due. `method` is "balance", "stripe" or "counter". */
+  /** Pays what is due. `method` is "balance", "stripe", "counter" or a kiosk's "account". */
   async pay(booking, order, method) {
+    if (method === 'account') return payOnAccount(this, booking, order)
     const path = `orders/${order.order_id}/payments`
     if (method === 'counter') await this.call('clerk', 'POST', `admin/${path}`, { method })
     else if (method === 'balance' || order.due.amount === 0) await this.call(booking.owner, 'POST', path, { method: 'balance' })
@@ -242,14 +248,22 @@ export class World {
     })
   }
 
+  async #stopJob({ watchId, fields }) {
+    await this.stage.http.call('DELETE', `/api/v1/watch-jobs/${watchId}`, { token: await this.stage.token(fields.owner) })
+    return false
+  }
+
   /** Whether the job has ended, or the shop would refuse its order too. */
   async #isJobAtRest(job) {
     if (!this.watchJobs.has(job)) return true
+    if (job.isAtRest) return job.isAtRest(this)
     const { watchId, order, fields } = job
     const { owner, wish } = fields
     const found = (await this.call(owner, 'GET', 'watch-jobs')).watch_jobs.find((each) => each.watch_id === watchId)
     if (found.order_id) await this.read(this.newBooking({ ...fields, reference: found.order_id }))
     if (found.status !== 'WATCHING') return this.watchJobs.delete(job)
+    // The holder of a pass may have another hold on the ride. Jobs for parties cover what follows from that.
+    if (found.party[0].status === 'PENDING') return this.#stopJob(job)
     if (!this.tally.isOnSale(wish)) return true
     const { refusal } = await attempt(this.call(owner, 'POST', 'order-quotes', { ...order, promo_code: undefined }))
     // A job that its pass has hindered tries again by the clock, so its owner stops it. A quote does not see the holder's other tickets.
@@ -259,8 +273,7 @@ export class World {
       const party = fields.request.party.map((person, i) => ({ ...person, pass: order.passengers[i].pass_id }))
       // Another job's order, which is not read yet, may have taken the ride.
       if (!isExplained(this, { ...fields.request, party }, { code: hindrance })) return false
-      await this.stage.http.call('DELETE', `/api/v1/watch-jobs/${watchId}`, { token: await this.stage.token(owner) })
-      return false
+      return this.#stopJob(job)
     }
     // The reason for the refusal may be a job's order that is not listed yet.
     const map = refusal && await this.call(null, 'GET', `departures/${this.departureId(wish)}/seats?from=${wish.from}&to=${wish.to}&class=${seatClass}`)

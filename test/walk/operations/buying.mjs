@@ -2,6 +2,7 @@
 import { channels, orderBody } from '../channels.mjs'
 import { dateOf, pass, seatClass } from '../company.mjs'
 import { parseParty, parseRide } from '../notation.mjs'
+import { kioskOf } from '../resellers.mjs'
 import { customers, office } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, wheelchairJourney, withFare } from './choices.mjs'
@@ -17,9 +18,10 @@ function planPurchase(world, random, via, route) {
     rides: route.map((ride) => withFare(ride, sells.includes('fares') && (random.chance(0.7) ? fare : someFare(random, isCounter)))),
     party: someParty(random, sells, { hasPass: world.passes.has(buyer), largest: largestParty }),
     promo: sells.includes('promo') ? somePromo(random) : undefined,
+    byTask: (via === 'host' && random.chance(0.6)) || undefined,
     namesSeats: (sells.includes('seats') && random.chance(0.1)) || undefined,
     voucher: sells.includes('journeys') && random.chance(0.1) ? random.pick([...world.vouchers.keys()]) : undefined,
-    pay: random.chance(0.05) ? undefined : isCounter ? 'counter' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
+    pay: random.chance(0.05) ? undefined : isCounter ? 'counter' : via === 'reseller' ? 'account' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
   }
 }
 
@@ -33,12 +35,12 @@ function requestOf(world, step) {
     const free = world.tally.freeSeats(ride)
     return step.namesSeats && free.length >= seated ? { ...ride, seats: free.slice(-seated) } : ride
   })
-  return { via: step.via, buyer: step.buyer, rides, party, promo: step.promo }
+  return { via: step.via, buyer: step.buyer, rides, party, promo: step.promo, byTask: step.byTask }
 }
 
 const bookingFields = (step, request) => ({
   id: step.n, via: step.via, promo: step.promo, request, wish: request.rides[0],
-  owner: channels[step.via].isCounter ? undefined : step.buyer,
+  ...(step.via === 'reseller' ? { seller: kioskOf(step.buyer) } : { owner: channels[step.via].isCounter ? undefined : step.buyer }),
 })
 
 const ownChannel = (booking) => channels[booking.owner ? 'shop' : 'counter']
@@ -60,7 +62,7 @@ async function purchase(world, step) {
   const accepted = request.party[0].hasPass ? await attempt(offer.accept()) : { answer: await offer.accept() }
   if (accepted.refusal) return { request, refusal: accepted.refusal }
   let order = accepted.answer
-  const booking = world.newBooking({ ...bookingFields(step, request), reference: order.order_id })
+  const booking = world.newBooking({ ...bookingFields(step, request), reference: order.order_id, ...order.agency })
   if (offer.paysBy) booking.notePayment(offer.paysBy, offer.total)
   if (order.due && world.vouchers.has(step.voucher)) order = await redeem(world, booking, order, world.vouchers.get(step.voucher))
   if (order.due && step.pay) await world.pay(booking, order, step.pay)
@@ -88,7 +90,7 @@ export const buying = {
   buy: {
     weight: 26,
     plan(world, random) {
-      const via = random.pick(['shop', 'shop', 'shop', 'shop', 'shop', 'counter', 'counter', 'grpc', 'grpc', 'driver', 'host', '12306'])
+      const via = random.pick(['shop', 'shop', 'shop', 'shop', 'shop', 'counter', 'counter', 'reseller', 'reseller', 'grpc', 'grpc', 'driver', 'host', 'host', '12306'])
       const route = channels[via].sells.includes('journeys') ? someTrip(world, random) : oneRide(world, random)
       return planPurchase(world, random, via, via === 'driver' && random.chance(0.9) ? [{ ...route[0], day: world.tally.today }] : route)
     },
@@ -124,7 +126,10 @@ export const buying = {
       const request = requestOf(world, step)
       if (!request) return undefined
       const [ride] = request.rides
+      // A job leaves out those who have a ticket, so it is for new people, or for the holder of a pass alone.
+      if (request.party[0].hasPass) request.party.length = 1
       const order = orderBody(world, request)
+      for (const person of order.passengers) if (!person.pass_id) person.name += step.n
       const { answer, refusal } = await attempt(world.call(step.buyer, 'POST', 'watch-jobs', {
         dates: [dateOf(ride.day)], ways: [{ from: ride.from, to: ride.to }], services: [ride.service], classes: [seatClass],
         product: ride.fare, promo_code: step.promo, passengers: order.passengers,
@@ -139,7 +144,7 @@ export const buying = {
     weight: 3,
     plan(world, random) {
       const booking = someUnpaid(world, random)
-      return booking && { booking: booking.id, pay: booking.isGuest ? 'stripe' : booking.owner ? 'balance' : 'counter' }
+      return booking && { booking: booking.id, pay: booking.isGuest ? 'stripe' : booking.owner ? 'balance' : booking.seller && random.chance(0.7) ? 'account' : 'counter' }
     },
     async run(world, step, booking) {
       if (!booking.unpaidOrder) return undefined

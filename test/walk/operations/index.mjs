@@ -4,6 +4,7 @@
 // `run(world, step, booking)` may depend on, so that a script can be replayed with steps left out. It returns an event for the
 // laws, or nothing if what the step names does not exist.
 import { afterSale } from './after-sale.mjs'
+import { agents } from './agents.mjs'
 import { buying } from './buying.mjs'
 import { catalog } from './catalog.mjs'
 import { compensation } from './compensation.mjs'
@@ -11,13 +12,15 @@ import { corrections } from './corrections.mjs'
 import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
 import { operator } from './operator.mjs'
+import { partyWatch } from './party-watch.mjs'
 import { passes } from './passes.mjs'
 import { reading } from './reading.mjs'
 import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
+import { resellers } from './resellers.mjs'
 import { travel } from './travel.mjs'
 
 export const operations = {
   ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery,
-  ...travel,
+  ...resellers, ...travel, ...agents, ...partyWatch,
 }
