@@ -8,7 +8,7 @@ const named = (prefix, names, test) => names.map((name) => [`${prefix}${name}`, 
 
 /** By name: whether a booking has it now. Operations are features too, once they have changed a booking. */
 const features = [
-  ...named('sold by ', ['shop', 'counter', 'grpc', 'waitlist', 'watch', 'driver', 'host', '12306'], (via) => (booking) => booking.via === via),
+  ...named('sold by ', ['shop', 'counter', 'reseller', 'grpc', 'waitlist', 'watch', 'driver', 'host', '12306'], (via) => (booking) => booking.via === via),
   ...named('code ', Object.keys(promoCodes), (code) => (booking) => booking.promo === code),
   ...named('paid by ', ['balance', 'stripe', 'counter', 'voucher'], (method) => (booking) => method in booking.paid),
   ...named('', Object.keys(fares), (fare) => hasTicket((ticket) => ticket.fare === fare)),
@@ -20,7 +20,7 @@ const features = [
   ['connection', ({ view }) => view.journeys.some(({ legs }) => legs.length > 1)],
 ]
 const recordedOperations = [
-  'refund', 'change', 'seat', 'extras', 'reroute', 'waive', 'adjust', 'returnFee', 'voidSale', 'correctTender', 'reverse', 'delay', 'cancel', 'shorten',
+  'refund', 'change', 'seat', 'extras', 'reroute', 'waive', 'adjust', 'returnFee', 'voidSale', 'kioskVoids', 'correctTender', 'reverse', 'delay', 'cancel', 'shorten',
   'import', 'editTimes', 'editRate', 'shift', 'addDeparture', 'restart', 'board', 'passRide', 'commute', 'claim',
   'drive', 'breakdown',
 ]

@@ -129,7 +129,8 @@ export const corrections = {
       // Only for a booking's first payment does the walk know what is left.
       if (booking.owner || paid.counter + (paid.voucher ?? 0) !== first.total.amount) return undefined
       const [from, to] = booking.isPaidByCard ? ['card', 'cash'] : ['cash', 'card']
-      const held = paid.counter - sum((money.refunded_to ?? []).filter(({ method }) => method === 'counter'), ({ amount }) => amount.amount)
+      // A kiosk's account is no tender.
+      const held = booking.account ? 0 : paid.counter - sum((money.refunded_to ?? []).filter(({ method }) => method === 'counter'), ({ amount }) => amount.amount)
       const request = ['POST', `admin/counter/orders/${first.order_id}/tender-corrections`, { from, to, reason: 'Wrong key' }]
       const cash = booking.recordedCash ?? paid.counter
       const { answer, refusal, spending } = await giveAway(world, step, 'cash_transfer', request, (done) => (done && from === 'cash' ? cash : 0))

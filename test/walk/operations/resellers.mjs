@@ -1,0 +1,49 @@
+// Operations on the kiosks' accounts. They sell, refund and change through the channel `reseller`.
+import { kioskFigures, kiosks, recordPayment, setRate } from '../resellers.mjs'
+import { returnedTo } from '../staff.mjs'
+import { attempt } from '../world.mjs'
+
+export const resellers = {
+  statement: {
+    weight: 1,
+    plan: (world, random) => ({ kiosk: random.pick(kiosks) }),
+    run: async (world, { kiosk }) => ({ figures: await kioskFigures(world, kiosk) }),
+  },
+
+  commissionRate: {
+    weight: 0.3,
+    plan: (world, random) => ({ kiosk: random.pick(kiosks), rate: random.pick([0, 333, 750, 1250]) }),
+    run: (world, { kiosk, rate }) => setRate(world, kiosk, rate).then(() => ({})),
+  },
+
+  kioskPays: {
+    weight: 0.2,
+    plan: (world, random) => ({ kiosk: random.pick(kiosks), amount: random.pick([1, 5000, 12345]) }),
+    run: (world, { kiosk, amount }) => recordPayment(world, kiosk, amount).then(() => ({})),
+  },
+
+  kioskVoids: {
+    weight: 0.4,
+    plan: (world, random) => ({ booking: random.pick([...world.bookings.values()].filter(({ account, unpaidOrder }) => account && !unpaidOrder).slice(-2))?.id }),
+    async run(world, step, booking) {
+      const waived = booking?.live
+      const { answer } = booking?.seller ? await attempt(world.call(booking.seller, 'POST', `admin/counter/orders/${booking.reference}/void`, {})) : {}
+      if (!answer) return undefined
+      await returnedTo(world, booking)()
+      return { waived, byOperator: true }
+    },
+  },
+
+  /** A kiosk asks for a booking of the other kiosk, or of any other channel. */
+  kioskPries: {
+    weight: 0.5,
+    plan: (world, random) => ({ booking: random.pick([...world.bookings.keys()]) }),
+    async run(world, step, booking) {
+      if (!booking) return undefined
+      const kiosk = kiosks.find((each) => each !== booking.seller)
+      const { refusal } = await attempt(world.call(kiosk, 'GET', `admin/bookings/${booking.view.reference}`))
+      const { orders } = await world.call(kiosk, 'POST', 'admin/order-searches', { q: booking.view.reference })
+      return { figures: [[`what ${kiosk} finds`, [refusal?.code, orders.length], ['unknown_order', 0]]] }
+    },
+  },
+}
