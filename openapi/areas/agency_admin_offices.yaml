@@ -45,6 +45,7 @@ operations:
   grantOffice:
     route: PUT /api/v1/admin/agency/offices/{id}/users/{name}
     summary: Grant a user access to an office
+    description: An administrator who only has access to the office passes that on, for no longer than it lasts.
     permission: {zh: 授权 Office, en: Grant access to an office, roles: [], scoped: true}
     audit: with_summary
     parameters:
@@ -58,6 +59,7 @@ operations:
   takeOffice:
     route: DELETE /api/v1/admin/agency/offices/{id}/users/{name}
     summary: Revoke a user's access to an office
+    description: Also from all to whom the user passed it on.
     permission: {zh: 收回 Office 授权, en: Revoke access to an office, roles: [], scoped: true}
     audit: with_summary
     parameters:
@@ -137,7 +139,7 @@ schemas:
 
   AgencyOfficeUser:
     type: object
-    required: [user, office, until, suspended, remark, holds]
+    required: [user, office, until, suspended, remark, holds, effective_until]
     properties:
       user: {type: string}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
@@ -145,6 +147,8 @@ schemas:
       suspended: {type: boolean}
       remark: {type: string}
       holds: {type: boolean}
+      passed_on_by: {type: string, description: "The administrator who passed it on. It ends, is suspended and is revoked with theirs."}
+      effective_until: {type: [string, "null"], format: date-time, description: "`until`, or the earlier end of the grant that it was passed on from."}
 
   AgencyOfficeUsers:
     type: object

@@ -50,6 +50,8 @@ async function checkFares(same, branches) {
   same('and not again when it is cancelled twice', await outcome('cancel_pnr', { pnr: 'AAAAA1' }, { result: { refund: '800' } }), ['DONE', 0, 0])
   same('a fare above the limit goes to staff', await outcome('issue_ticket', { pnr: 'AAAAA2', maxFare: 500 }, { fare: '700' }, { fare: '700', tickets: 1 }), ['MANUAL', 700, 1])
   same('so does a ticket without a fare', await outcome('issue_ticket', { pnr: 'AAAAA3', maxFare: 500 }, {}, { fare: '450', tickets: 1 }), ['MANUAL', 450, 1])
+  same('and a fare in another currency', await outcome('issue_ticket', { pnr: 'AAAAA5', maxFare: 500 }, { result: { fare: 50, currency: 'EUR' } }, { fare: '400', tickets: 1 }), ['MANUAL', 400, 1])
+  same('whose refund is not taken for yuan', await outcome('cancel_pnr', { pnr: 'AAAAA5' }, { result: { refund: 40, currency: 'EUR' } }), ['DONE', 0, 0])
   const isChargedLater = async (maxFare) => 'fare_charged_later' in (await owner.ok('POST', 'task-quotes', { type: 'issue_ticket', params: { kind: 'air', pnr: 'AAAAA4', maxFare } }))
   same('a quote says that a fare without a limit is charged later', [await isChargedLater(), await isChargedLater(500)], [true, false])
   await boss.ok('PUT', 'admin/agency/settings/money.bill_all_fares', { value: 'false' })
@@ -83,6 +85,25 @@ async function checkLateTickets(same, branches) {
   const [atTop, atBranch] = await Promise.all([boss, north].map((staff) => staff.ok('GET', `admin/agency/tasks/${task_id}`)))
   same('a branch learns that the fare of a lent office is not its own to settle', ['is_office_lent' in atTop, 'is_office_lent' in atBranch], [false, true])
   same('tickets that were reported late are shown for review', [atTop.state, atTop.fare_reported, atTop.result?.tickets], ['MANUAL', '15.0000', ['999-1234567890']])
+}
+
+async function checkPassingOn(same, branches) {
+  const { boss, north, south, rival } = branches
+  const users = 'admin/agency/offices/PEK097/users'
+  await boss.ok('PUT', 'admin/agency/offices/PEK097', { name: 'Head office', kind: 'air', scope: '/' })
+  same('a branch grants no office that it lacks', (await north.call('PUT', `${users}/rival`, {})).status, 404)
+  const { until } = await boss.ok('PUT', `${users}/north`, { until: new Date(Date.now() + 86_400_000).toISOString() })
+  await boss.ok('PUT', `${members}/south`, { status: 'active', scope: '/south' })
+  await boss.ok('PUT', `${users}/south`, {})
+  const passed = await north.ok('PUT', `${users}/rival`, {})
+  const endOfRivals = async () => (await rival.ok('GET', 'offices')).offices.find(({ office }) => office === 'PEK097')?.until
+  same('it passes on its own, until that ends', [passed.passed_on_by, passed.effective_until, await endOfRivals()], ['north', until, until])
+  await north.ok('POST', members, { username: 'novice', password: 'drill-password-1', offices: ['PEK097'] })
+  const listed = async (staff) => (await staff.ok('GET', users)).grants.map(({ user }) => user).sort()
+  same('each branch sees its own users there', [await listed(north), await listed(south), (await south.call('PUT', `${users}/rival`, {})).status], [['novice', 'rival'], [], 404])
+  same('and still manages them', (await north.ok('GET', `${members}/novice`)).within_reach, true)
+  await boss.ok('DELETE', `${users}/north`)
+  same('they lose it with their administrator', [await listed(boss), await endOfRivals()], [['south'], undefined])
 }
 
 async function checkSignOut(same, branches) {
@@ -129,6 +150,7 @@ export async function drill(check) {
     await checkFares(same, branches)
     await checkFaresInReview(same, branches)
     await checkLateTickets(same, branches)
+    await checkPassingOn(same, branches)
     await checkRoles(same, branches)
     await checkSignOut(same, branches)
     checkPrivacy(same, branches)

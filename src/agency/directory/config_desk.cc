@@ -7,6 +7,7 @@
 #include "agency/directory/key_callback_rows.h"
 #include "agency/directory/limits.h"
 #include "agency/directory/next_number.h"
+#include "agency/directory/office_desk.h"
 #include "agency/directory/terminal_rows.h"
 #include "agency/directory/text_rule.h"
 #include "identity/accounts/refusals.h"
@@ -68,8 +69,7 @@ bool may_know_secrets(records const& now, account_id user, editor const& by) {
   auto const granted = now.offices->grants.find(user);
   return by.who == user || granted == now.offices->grants.end() ||
          std::ranges::all_of(granted->second, [&](auto const& each) {
-           auto const where = now.where_is(each.first);
-           return !where || by.over.covers(*where);
+           return controls_grant(now, user, each.first, by);
          });
 }
 

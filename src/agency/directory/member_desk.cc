@@ -50,8 +50,8 @@ result<void> may_put(member const& asked, records const& now, editor const& by) 
 
 void leave_offices(sql::connection& db, cipher const& seals, records& next, account_id who) {
   edit(next.offices, [&](office_book& book) {
-    book.grants.erase(who);
     for (auto& [number, each] : book.offices) {
+      if (book.find(who, number) != nullptr) erase_grant(db, book, who, number);
       if (each.buyer == who) {
         each.buyer = account_id{};
         store(db, seals, each);

@@ -42,6 +42,8 @@ struct office_grant {
   std::optional<instant> until{};  // from then on it is worth nothing
   bool is_suspended = false;
   std::string remark{};  // sealed in the file
+  // Whose own grant it was passed on from, and depends on; 0: the office's administrator gave it.
+  account_id passed_on_by{};
   friend bool operator==(office_grant const&, office_grant const&) = default;
 
   bool holds_at(instant now) const { return !is_suspended && (!until || now < *until); }
@@ -59,12 +61,18 @@ struct office_book {
   office const* find(agency::office_no) const;
   office_kind kind_of(agency::office_no) const;  // rail for an unknown office
   office_grant const* find(account_id user, agency::office_no) const;
+  // The grant as it applies: a passed-on one ends and is suspended with its source.
+  office_grant effective(office_grant) const;
+  // Whether the user has the office from that account, directly or through others.
+  bool is_passed_on_by(account_id user, agency::office_no, account_id source) const;
+  // The users who have it from that account in this sense.
+  std::vector<account_id> passed_on_to(agency::office_no, account_id source) const;
   // Those that are open and that the user may work for at that time, in order.
   std::vector<agency::office_no> offices_of(account_id user, instant now) const;
   bool may_work_for(account_id user, agency::office_no, instant now) const;
   // All who were ever granted it and not taken it again.
   std::vector<office_grant> grants_for(agency::office_no) const;
-  // Those that end after `now` and before `before`: their users want to be reminded.
+  // Effective grants that end after `now` and before `before`: their users want to be reminded.
   std::vector<office_grant> ending(instant now, instant before) const;
 };
 

@@ -51,15 +51,23 @@ result<void> may_put(office const& asked, records const& now, editor const& by) 
   return is_same_buyer || may_name ? result<void>{} : refuse(refusal_code::not_allowed, "buyer");
 }
 
-result<void> may_grant(office_grant const& asked, records const& now, editor const& by) {
-  auto const office_is_at = now.where_is(asked.office);
-  if (!office_is_at || !by.over.covers(*office_is_at)) {
-    return refuse(refusal_code::not_found, "office");
+result<void> may_pass_on(office_grant const& asked, office_book const& book) {
+  auto const* const old = book.find(asked.user, asked.office);
+  if (old != nullptr && old->passed_on_by != asked.passed_on_by) {
+    return refuse_field(field_reason::grant_of_another, "user");
   }
+  auto const own = book.effective(*book.find(asked.passed_on_by, asked.office));
+  return asked.until && own.until && own.until < asked.until
+             ? refuse_field(field_reason::grant_outlasts_own, "until")
+             : result<void>{};
+}
+
+result<void> may_grant(office_grant const& asked, records const& now, editor const& by) {
   auto const user_is_at = now.where_is(asked.user);
   if (!user_is_at || !by.over.covers(*user_is_at)) {
     return refuse(refusal_code::unknown_account, "user");
   }
+  if (asked.passed_on_by != account_id{}) TRY(may_pass_on(asked, *now.offices));
   auto const has = now.offices->grants.find(asked.user);
   auto const is_full = has != now.offices->grants.end() &&
                        has->second.size() >= kOfficesPerUserMax &&
@@ -67,11 +75,27 @@ result<void> may_grant(office_grant const& asked, records const& now, editor con
   return is_full ? refuse(refusal_code::invalid_field, "office") : result<void>{};
 }
 
+bool administers_office(records const& now, agency::office_no number, editor const& by) {
+  auto const where = now.where_is(number);
+  return where && by.over.covers(*where);
+}
+
 std::string subject_of(account_id user, agency::office_no number) {
   return "office " + std::string{number.text()} + " for " + words_of(user);
 }
 
 }  // namespace
+
+bool may_grant_office(records const& now, agency::office_no number, editor const& by, instant at) {
+  return administers_office(now, number, by) || now.may_work_for(by.who, number, at);
+}
+
+bool controls_grant(records const& now,
+                    account_id user,
+                    agency::office_no number,
+                    editor const& by) {
+  return administers_office(now, number, by) || now.offices->is_passed_on_by(user, number, by.who);
+}
 
 result<change> office_desk::put(office asked, editor const& by) {
   TRY(check(asked));
@@ -93,6 +117,10 @@ result<change> office_desk::grant(office_grant asked, editor const& by) {
     return refuse(refusal_code::invalid_field, "until");
   }
   return file_.write([&](sql::connection& db, records& next) -> result<change> {
+    if (!may_grant_office(next, asked.office, by, file_.time().now())) {
+      return refuse(refusal_code::not_found, "office");
+    }
+    asked.passed_on_by = administers_office(next, asked.office, by) ? account_id{} : by.who;
     TRY(may_grant(asked, next, by));
     auto const* const old = next.offices->find(asked.user, asked.office);
     auto made = difference(subject_of(asked.user, asked.office),
@@ -113,14 +141,7 @@ result<change> office_desk::take(account_id user, agency::office_no number, edit
       return refuse(refusal_code::not_found);
     }
     auto made = difference(subject_of(user, number), described(*old), {});
-    erase_grant(db, user, number);
-    edit(next.offices, [&](office_book& book) {
-      auto const all = book.grants.find(user);
-      all->second.erase(number);
-      if (all->second.empty()) {
-        book.grants.erase(all);
-      }
-    });
+    edit(next.offices, [&](office_book& book) { erase_grant(db, book, user, number); });
     return made;
   });
 }

@@ -10,6 +10,12 @@
 
 namespace chepiao::offices {
 
+// Whether the editor administers the office, or works for it and can therefore pass it on.
+bool may_grant_office(records const&, agency::office_no, editor const&, instant now);
+// Whether the editor administers the office, or the user has it from them. Then acting as the user
+// gains the editor nothing there.
+bool controls_grant(records const&, account_id user, agency::office_no, editor const&);
+
 // Offices and who may work for them. Any thread; what a call answers is durable. Refusals beside
 // those named: invalid_field (of what is given), storage_full, overloaded.
 class office_desk {
@@ -22,10 +28,11 @@ class office_desk {
   // invalid_field (kind: it has terminals).
   result<change> put(office, editor const&);
 
-  // To a member, or changes what they have. The editor administers both. Refusals: not_found (no
-  // such office), unknown_account (no such member).
+  // To a member whom the editor administers, or changes what they have. An editor who does not
+  // administer the office passes on their own grant, and can change only what they passed on.
+  // Refusals: not_found (no such office), unknown_account (no such member).
   result<change> grant(office_grant, editor const&);
-  // Who administers either may. Refusal: not_found.
+  // With all that was passed on from it. Who administers either may. Refusal: not_found.
   result<change> take(account_id user, agency::office_no, editor const&);
 
   // An empty name removes it. Refusals: not_allowed (scope), limit_reached.

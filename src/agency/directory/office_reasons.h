@@ -14,6 +14,13 @@ inline constexpr auto office_has_tasks =
     invalid("该 Office 还有未结束的任务，请等其结束或取消后再更改类型",
             "The office has unfinished tasks. Finish or cancel them before you change its kind");
 
+inline constexpr auto grant_of_another =
+    invalid("该用户的这项 Office 授权不是您给的，您只能收回，不能修改",
+            "Somebody else gave this user the office. You can revoke that, but not change it");
+inline constexpr auto grant_outlasts_own =
+    invalid("不能晚于您自己的授权期限；不填则随您的授权到期",
+            "It cannot end after your own access. Leave it empty to end it with yours");
+
 inline constexpr auto terminal_is_assigned =
     invalid("该终端已分配，请先取消分配再更换 Office",
             "The terminal is assigned. Clear its assignment before you move it to another office");

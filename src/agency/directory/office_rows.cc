@@ -59,8 +59,8 @@ office_book load_offices(sql::connection& db, cipher const& seals) {
                                        .is_open = rows.integer(6) != 0,
                                        .kind = value_at<office_kind>(rows, 7)});
   }
-  auto grants =
-      db.prepare("SELECT account, office, until, is_suspended, remark FROM office_grants");
+  auto grants = db.prepare(
+      "SELECT account, office, until, is_suspended, remark, passed_on_by FROM office_grants");
   while (grants.step()) {
     auto const user = value_at<account_id>(grants, 0);
     auto const number = office_in(grants.text(1));
@@ -69,7 +69,8 @@ office_book load_offices(sql::connection& db, cipher const& seals) {
                              .office = number,
                              .until = value_at<std::optional<instant>>(grants, 2),
                              .is_suspended = grants.integer(3) != 0,
-                             .remark = seals.open(grants.blob(4), remark_of(user, number))});
+                             .remark = seals.open(grants.blob(4), remark_of(user, number)),
+                             .passed_on_by = value_at<account_id>(grants, 5)});
   }
   return out;
 }
@@ -86,15 +87,26 @@ void store(sql::connection& db, cipher const& seals, office const& o) {
 }
 
 void store(sql::connection& db, cipher const& seals, office_grant const& g) {
-  run_once(db,
-           "INSERT OR REPLACE INTO office_grants (account, office, until, is_suspended, remark)"
-           " VALUES (?, ?, ?, ?, ?)",
-           g.user, g.office.text(), g.until, g.is_suspended,
-           seals.seal(g.remark, remark_of(g.user, g.office)));
+  run_once(
+      db,
+      "INSERT OR REPLACE INTO office_grants"
+      " (account, office, until, is_suspended, remark, passed_on_by) VALUES (?, ?, ?, ?, ?, ?)",
+      g.user, g.office.text(), g.until, g.is_suspended,
+      seals.seal(g.remark, remark_of(g.user, g.office)), g.passed_on_by);
 }
 
-void erase_grant(sql::connection& db, account_id user, agency::office_no number) {
-  run_once(db, "DELETE FROM office_grants WHERE account = ? AND office = ?", user, number.text());
+void erase_grant(sql::connection& db,
+                 office_book& book,
+                 account_id user,
+                 agency::office_no number) {
+  auto users = book.passed_on_to(number, user);
+  users.push_back(user);
+  for (auto const each : users) {
+    run_once(db, "DELETE FROM office_grants WHERE account = ? AND office = ?", each, number.text());
+    auto& theirs = book.grants[each];
+    theirs.erase(number);
+    if (theirs.empty()) book.grants.erase(each);
+  }
 }
 
 member_book load_members(sql::connection& db, cipher const& seals) {
@@ -110,7 +122,7 @@ member_book load_members(sql::connection& db, cipher const& seals) {
                                     .username = seals.open(rows.blob(1), username_of(who)),
                                     .where = part_in(rows.text(2)),
                                     .status = value_at<member_status>(rows, 3),
-                                    .types = value_at<std::uint8_t>(rows, 4),
+                                    .types = value_at<std::uint16_t>(rows, 4),
                                     .share = value_at<std::uint8_t>(rows, 5),
                                     .credit = value_at<agency::fine_units>(rows, 6),
                                     .low_balance = low,
@@ -129,7 +141,6 @@ void store(sql::connection& db, cipher const& seals, member const& m) {
 }
 
 void erase_member(sql::connection& db, account_id who) {
-  run_once(db, "DELETE FROM office_grants WHERE account = ?", who);
   run_once(db, "DELETE FROM members WHERE account = ?", who);
 }
 

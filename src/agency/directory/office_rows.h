@@ -13,11 +13,11 @@ namespace chepiao::offices {
 office_book load_offices(sql::connection&, cipher const&);
 void store(sql::connection&, cipher const&, office const&);
 void store(sql::connection&, cipher const&, office_grant const&);
-void erase_grant(sql::connection&, account_id user, agency::office_no);
+// From the file and the book, with all that were passed on from it.
+void erase_grant(sql::connection&, office_book&, account_id user, agency::office_no);
 
 member_book load_members(sql::connection&, cipher const&);
 void store(sql::connection&, cipher const&, member const&);
-// And what they were granted.
 void erase_member(sql::connection&, account_id);
 
 inline constexpr auto kOfficeTables = R"sql(
@@ -53,5 +53,8 @@ CREATE TABLE members (
 
 inline constexpr auto kOfficeKinds =
     "ALTER TABLE offices ADD COLUMN kind INTEGER NOT NULL DEFAULT 0 CHECK (kind IN (0, 1));";
+
+inline constexpr auto kPassedOnGrants =
+    "ALTER TABLE office_grants ADD COLUMN passed_on_by INTEGER NOT NULL DEFAULT 0;";
 
 }  // namespace chepiao::offices

@@ -28,11 +28,11 @@ offices::editor office_grantor(api::agency_cloud& service, account_id editor) {
 result<void> check_grantable_offices(api::agency_cloud& service,
                                      member_rights const& rights,
                                      account_id editor) {
-  auto const reach = office_grantor(service, editor).over;
+  auto const grantor = office_grantor(service, editor);
   auto const records = service.back.now();
   for (auto const number : rights.offices) {
-    auto const where = records->where_is(number);
-    if (!where || !reach.covers(*where) || !reach.covers(rights.where)) {
+    if (!offices::may_grant_office(*records, number, grantor, service.with.time.now()) ||
+        !grantor.over.covers(rights.where)) {
       return refuse(refusal_code::not_found, "offices");
     }
   }
@@ -79,11 +79,12 @@ result<void> enrol_new_account(api::agency_cloud& service,
 
 bool has_office_beyond(offices::records const& records,
                        account_id user,
-                       offices::reach const& reach) {
+                       offices::editor const& editor) {
   return std::ranges::any_of(records.offices->offices, [&](auto const& entry) {
     auto const& [number, office] = entry;
-    return !reach.covers(office.where) &&
-           (office.buyer == user || records.offices->find(user, number) != nullptr);
+    return (office.buyer == user && !editor.over.covers(office.where)) ||
+           (records.offices->find(user, number) != nullptr &&
+            !offices::controls_grant(records, user, number, editor));
   });
 }
 
@@ -170,8 +171,8 @@ result<void> check_granted_types(api::agency_cloud& service,
   auto const keeps_grant = before != nullptr && before->is_granted && before->where == after.where;
   auto const added = keeps_grant ? after.types & ~before->types : after.types;
   for (auto i = std::size_t{0}; i < added.size(); ++i) {
-    if (added[i] && !service.with.people.access().may(
-                        editor, task_permission(static_cast<task_type>(i)), after.where)) {
+    if (added[i] && !roles_allow(service.with.people.access(), editor, static_cast<task_type>(i),
+                                 after.where)) {
       return refuse(refusal_code::not_allowed, "types");
     }
   }
@@ -182,7 +183,7 @@ result<void> check_within_reach(api::agency_cloud& service,
                                 offices::member const& member,
                                 offices::editor const& editor) {
   TRY(service.with.people.customers().may_manage(editor.who, member.account));
-  if (has_office_beyond(*service.back.now(), member.account, editor.over) ||
+  if (has_office_beyond(*service.back.now(), member.account, editor) ||
       has_terminal_beyond(service, member.account, editor.over) ||
       !check_granted_types(service, nullptr, member, editor.who)) {
     return refuse(refusal_code::more_privileged_account);

@@ -79,7 +79,8 @@ result<contract::AgencyOwnOffices> list_own_offices(request_context const& c) {
          .name = office.name,
          .kind = offices::name_of(office.kind),
          .station = office.station,
-         .until = time_json(c, granted != nullptr ? granted->until : std::nullopt),
+         .until = time_json(
+             c, granted != nullptr ? records->offices->effective(*granted).until : std::nullopt),
          .terminals = terminals.size(),
          .online = online});
   }
@@ -131,24 +132,43 @@ result<contract::AgencyOffice> put_office(request_context const& c,
 
 contract::AgencyOfficeUser office_user_json(request_context const& c,
                                             offices::office_grant const& granted) {
+  auto const effective = c.agencies->back.now()->offices->effective(granted);
+  auto const is_passed_on = granted.passed_on_by != account_id{};
   return {.user = member_name(c, granted.user),
           .office = granted.office.text(),
           .until = time_json(c, granted.until),
           .suspended = granted.is_suspended,
           .remark = granted.remark,
-          .holds = granted.holds_at(c.time.now())};
+          .holds = effective.holds_at(c.time.now()),
+          .passed_on_by = contract::only_if(is_passed_on, member_name(c, granted.passed_on_by)),
+          .effective_until = time_json(c, effective.until)};
 }
 
+result<agency::office_no> grantable_office(request_context const& c) {
+  auto const number = agency::office_no::parse(c.path());
+  if (!number || !offices::may_grant_office(*c.agencies->back.now(), *number, caller_as_editor(c),
+                                            c.time.now())) {
+    return refuse(refusal_code::not_found);
+  }
+  return *number;
+}
+
+// Of an office that the caller only works for, the users whom they administer.
 result<contract::AgencyOfficeUsers> list_office_users(request_context const& c) {
-  auto const number = TRY(administered_office(c));
-  return contract::AgencyOfficeUsers{
-      .grants =
-          rows_json(c, c.agencies->back.now()->offices->grants_for(number), office_user_json)};
+  auto const number = TRY(grantable_office(c));
+  auto const records = c.agencies->back.now();
+  auto grants = records->offices->grants_for(number);
+  if (!administered_office(c)) {
+    std::erase_if(grants, [&, reach = caller_reach(c)](offices::office_grant const& each) {
+      return each.user == c.caller || !reach.covers(records->where_is(each.user).value_or(scope{}));
+    });
+  }
+  return contract::AgencyOfficeUsers{.grants = rows_json(c, grants, office_user_json)};
 }
 
 result<contract::AgencyOfficeUser> grant_office(request_context const& c,
                                                 result<contract::AgencyOfficeGrant> const& input) {
-  auto const number = TRY(administered_office(c));
+  auto const number = TRY(grantable_office(c));
   auto const user = TRY(member_named(c, caller_reach(c), c.path(1)));
   auto const body = TRY(input);
   auto next = offices::office_grant{.user = user, .office = number};

@@ -4,7 +4,7 @@ import { inDays } from './fixture.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
-export default async function ({ open, step, t }) {
+export default async function ({ open, step, t, server }) {
   const admin = await open({ username: 'north-admin' })
   const { page, button, field } = admin
   const dialog = page.getByRole('dialog').or(page.getByRole('alertdialog'))
@@ -86,5 +86,24 @@ export default async function ({ open, step, t }) {
     await user.inspect('own')
     await user.goto('/offices/CAN001')
     await user.page.getByText(t('a.offices.notFound')).waitFor()
+  })
+
+  await step("pass on the head office's Office", async () => {
+    await server.staff('PUT', '/admin/agency/offices/PEK000', { name: '总部', kind: 'air' })
+    await server.staff('PUT', '/admin/agency/offices/PEK000/users/north-admin', { until: `${inDays(30)}T04:00:00Z` })
+    await admin.goto('/offices')
+    await page.getByRole('link', { name: 'PEK000 总部' }).waitFor()
+    await admin.inspect('lent')
+    await page.getByRole('link', { name: 'PEK000 总部' }).click()
+    await button(t('a.offices.grants.add')).click()
+    await field('north-user', dialog).check()
+    await field(t('a.offices.grants.lastDay')).fill(inDays(60))
+    await button(t('c.ui.save'), dialog).click()
+    await dialog.getByText(/after your own access|晚于您自己的授权期限/).waitFor()
+    await field(t('a.offices.grants.lastDay')).fill('')
+    await save()
+    await rowOf('north-user').getByText(t('a.offices.grants.states.active')).waitFor()
+    await admin.inspect('passed-on')
+    assert.equal((await server.north.api('GET', '/offices')).offices.find(({ office }) => office === 'PEK000').until.slice(0, 10), inDays(30))
   })
 }

@@ -33,7 +33,7 @@ export default {
     task: 'Task', announcement: 'Announcement', branch: 'Branch', scope: 'Branch', name: 'Name', company: 'Company', phone: 'Phone', email: 'Email',
     status: 'Status', types: 'Operations', type: 'Operation', share: 'Share', credit: 'Credit limit', low_balance: 'Low balance', granted: 'Approved',
     role: 'Role', administrator: 'Administrator', kind: 'Kind', station: 'Station', buyer: 'Buyer', contact: 'Contact', open: 'Open', from: 'From',
-    until: 'Until', suspended: 'Suspended', remark: 'Remark', charged: 'Charged', fee: 'Fee', pid: 'PID', group: 'Group', slots: 'Slots', queue: 'Queue',
+    until: 'Until', suspended: 'Suspended', passed_on_by: 'Passed on by', remark: 'Remark', charged: 'Charged', fee: 'Fee', pid: 'PID', group: 'Group', slots: 'Slots', queue: 'Queue',
     weight: 'Weight', mode: 'Mode', simple: 'Simple', addresses: 'Allowed addresses', tier: 'Signing method', style: 'Signing style',
     may_omit_time: 'Timestamp optional', always_200: 'Always HTTP 200', enabled: 'Enabled', callback_url: 'Callback URL', secret: 'Secret',
     invitation: 'Enrolment code', owner: 'Owner', shared_with: 'Shared with', recharge: 'Recharge', deduction: 'Deduction', refund: 'Refund',

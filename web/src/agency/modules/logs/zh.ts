@@ -31,7 +31,7 @@ export default {
     task: '任务', announcement: '公告', branch: '分部', scope: '分部', name: '名称', company: '公司', phone: '电话', email: '邮箱',
     status: '状态', types: '业务权限', type: '业务类型', share: '调度份额', credit: '信用额度', low_balance: '余额提醒', granted: '已开通',
     role: '角色', administrator: '管理员', kind: '类型', station: '车站', buyer: '购票账号', contact: '联系方式', open: '启用', from: '开始',
-    until: '有效期至', suspended: '暂停', remark: '备注', charged: '计费', fee: '服务费', pid: 'PID', group: '分组', slots: '并发数',
+    until: '有效期至', suspended: '暂停', passed_on_by: '转授人', remark: '备注', charged: '计费', fee: '服务费', pid: 'PID', group: '分组', slots: '并发数',
     queue: '队列长度', weight: '权重', mode: '工作模式', simple: '简易终端', addresses: 'IP 白名单', tier: '签名方式', style: '签名格式',
     may_omit_time: '可省略时间戳', always_200: '总是返回 200', enabled: '启用', callback_url: '回调地址', secret: '密钥', invitation: '注册码',
     owner: '所属用户', shared_with: '共享给', recharge: '充值', deduction: '扣款', refund: '退款', correction: '更正',

@@ -11,7 +11,7 @@ import { putGrant, type Grant, type GrantTerms } from './api'
 import { dayOf, endOfDay, forEachUser, termsOf } from './grants'
 import UserPicker from './UserPicker.vue'
 
-const props = defineProps<{ office: string; grants: Grant[]; granted: string[]; reload: () => Promise<void> }>()
+const props = defineProps<{ office: string; grants: Grant[]; granted: string[]; isLent: boolean; reload: () => Promise<void> }>()
 const emit = defineEmits<{ close: [] }>()
 
 const { t } = useI18n()
@@ -45,7 +45,7 @@ const form = useForm(
   <FormDialog :heading="$t(isNew ? 'a.offices.grants.addHeading' : 'a.offices.grants.extend', { office })" :action="$t('c.ui.save')" :pending="form.pending" :problem="form.problem" @submit="form.submit" @close="emit('close')">
     <UserPicker v-if="isNew" v-model="form.values.users" :except="granted" :error="form.errors.users" />
     <p v-else class="wrap-anywhere">{{ form.values.users.join(', ') }}</p>
-    <FormField v-model="form.values.until" :label="$t('a.offices.grants.lastDay')" :hint="$t('a.offices.grants.lastDayHint')" :error="form.errors.until" type="date" :min="today" max="9999-12-31" />
+    <FormField v-model="form.values.until" :label="$t('a.offices.grants.lastDay')" :hint="$t(isLent ? 'a.offices.grants.lentLastDayHint' : 'a.offices.grants.lastDayHint')" :error="form.errors.until" type="date" :min="today" max="9999-12-31" />
     <FormField v-if="hasRemark" v-model="form.values.remark" :label="$t('a.offices.grants.remark')" :error="form.errors.remark" autocomplete="off" />
   </FormDialog>
 </template>

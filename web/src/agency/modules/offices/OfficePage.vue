@@ -82,7 +82,7 @@ async function showSaved(): Promise<void> {
     </template>
     <AsyncContent :of="found" :empty="!office" :empty-heading="$t('a.offices.notFound')" :empty-text="$t('a.offices.notFoundText')">
       <div class="card p-4"><DetailList :items="details" /></div>
-      <OfficeGrants v-if="managed && access.may('listOfficeUsers')" :key="`grants-${number}`" :office="number" />
+      <OfficeGrants v-if="access.may('listOfficeUsers')" :key="`grants-${number}`" :office="number" :is-lent="!managed" />
       <OfficeTerminals :key="number" :office="number" :is-staff="managed !== undefined && access.may('listTerminals')" />
       <OfficePnrs v-if="managed && access.may('getPnrOwner')" :key="`pnrs-${number}`" :office="number" />
     </AsyncContent>

@@ -16,7 +16,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useBranches } from '../../shared/branches'
 import { hasRail } from '../../shared/rail'
-import { listOffices, type Office } from './api'
+import { listLentOffices, listOffices, type Office } from './api'
 import OfficeDialog from './OfficeDialog.vue'
 import OfficeStatus from './OfficeStatus.vue'
 
@@ -26,6 +26,7 @@ const router = useRouter()
 const access = useAccessStore()
 
 const offices = useResource(listOffices)
+const lent = useResource(async (signal) => (offices.data && access.may('grantOffice') ? listLentOffices(offices.data, signal) : []), { watch: () => offices.data })
 const noFilters = { q: '', kind: '', status: '' }
 const url = useUrlState({ ...noFilters, add: '' })
 const filters = computed(() => ({ isFiltered: Boolean(url.q || url.kind || url.status), clearFilters: (): void => void Object.assign(url, noFilters) }))
@@ -59,6 +60,10 @@ const showCreated = ({ office }: Office): Promise<unknown> => router.replace(`/o
       <UiButton variant="primary" @click="url.add = '1'">{{ $t('a.offices.add') }}</UiButton>
     </template>
     <AsyncContent v-slot="{ data }" :of="offices">
+      <p v-if="lent.data?.length" class="card flex flex-wrap gap-x-4 gap-y-1 p-4">
+        {{ $t('a.offices.lent') }}
+        <RouterLink v-for="{ office, name } in lent.data" :key="office" :to="`/offices/${office}`" class="link">{{ office }} {{ name }}</RouterLink>
+      </p>
       <FilterBar v-if="data.length > 0" :list="filters">
         <FormField v-model="url.q" :label="$t('a.offices.search')" type="search" autocomplete="off" class="col-span-2" />
         <UiSelect v-if="hasRail()" v-model="url.kind" :label="$t('a.offices.kind')" :options="optionsOf('a.ui.kinds.', ['air', 'rail'])" />

@@ -10,6 +10,10 @@ export type OfficeTerminal = Pick<Schemas['AgencyOwnTerminals']['terminals'][num
 
 export const listOffices = async (signal?: AbortSignal): Promise<Office[]> => (await get('/admin/agency/offices', { signal })).offices
 export const listOwnOffices = async (signal?: AbortSignal): Promise<OwnOffice[]> => (await get('/offices', { signal })).offices
+// Those that an administrator works for without administering them, and can pass on.
+export async function listLentOffices(managed: Office[], signal?: AbortSignal): Promise<OwnOffice[]> {
+  return (await listOwnOffices(signal)).filter(({ office }) => !managed.some((each) => each.office === office))
+}
 export const putOffice = (office: string, fields: Schemas['AgencyOfficeWish']) => put('/admin/agency/offices/{id}', { path: { id: office }, body: fields })
 
 export const listGrants = async (office: string, signal?: AbortSignal): Promise<Grant[]> =>
