@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "agency/directory/task_names.h"
 #include "agency/reports/page_walk.h"
 #include "agency/reports/period.h"
 #include "agency/reports/words.h"
@@ -139,85 +138,6 @@ sheets::table tasks(bureau::task_desk const& desk,
     table.columns.push_back({.name = "Office/PID", .width = 16});
   }
   return table;
-}
-
-namespace {
-
-// What a request cost in all, and the numbers of the entries that say so.
-struct account {
-  std::int64_t fee = 0;
-  std::int64_t fare = 0;
-  std::string entries{};
-
-  void add(bureau::task_row const& task, bureau::money_desk const& money) {
-    fee += agency::count(task.fee_paid);
-    fare += agency::count(task.fare_paid);
-    for (auto const& each : money.entries_of(task.id)) {
-      entries += entries.empty() ? "" : " ";
-      entries += std::to_string(each.id);
-    }
-  }
-};
-
-account account_of(bureau::task_row const& task,
-                   bureau::task_desk const& desk,
-                   bureau::money_desk const& money) {
-  auto out = account{};
-  out.add(task, money);
-  if (task.parts > 0) {
-    auto parts = walk(desk, {.users = {task.user}, .part_of = task.id});
-    while (auto const* const part = parts.next()) {
-      out.add(*part, money);
-    }
-  }
-  return out;
-}
-
-}  // namespace
-
-// Its columns are called as the API calls them.
-sheets::table reconciliation(bureau::task_desk const& desk,
-                             bureau::money_desk const& money,
-                             account_id user,
-                             days wanted,
-                             wording const& w) {
-  auto const filter = bureau::task_filter{.users = {user},
-                                          .from = begin_of(wanted.first, w.utc_offset),
-                                          .until = begin_of(wanted.last + 1, w.utc_offset)};
-  return {.title = w.in("对账文件", "Reconciliation") + " · " + w.username(user),
-          .period = text_of(wanted),
-          .columns = {{.name = "requestId", .width = 28},
-                      {.name = "taskId", .width = 10},
-                      {.name = "type", .width = 18},
-                      {.name = "statusCode", .width = 12},
-                      {.name = "price", .is = kind::money, .decimals = 4},
-                      {.name = "fare", .is = kind::money, .decimals = 4},
-                      {.name = "entries", .width = 24},
-                      {.name = "createdAt", .is = kind::time},
-                      {.name = "finishedAt", .is = kind::time}},
-          .next =
-              [rows = walk(desk, filter), &desk, &money, w](sheets::row& out) mutable {
-                auto const* each = rows.next();
-                while (each != nullptr && each->part_of) {
-                  each = rows.next();
-                }
-                if (each == nullptr) {
-                  return false;
-                }
-                auto cost = account_of(*each, desk, money);
-                out = {each->request_id,
-                       text_of(each->id),
-                       std::string{offices::name_of(each->type)},
-                       w.state(each->state),
-                       cost.fee,
-                       cost.fare,
-                       std::move(cost.entries),
-                       each->created_at,
-                       time_cell(each->ended_at)};
-                return true;
-              },
-          .utc_offset = w.utc_offset,
-          .speaks = w.speaks};
 }
 
 }  // namespace chepiao::reports

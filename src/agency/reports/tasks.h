@@ -35,7 +35,8 @@ result<sheets::table> figures(bureau::statistics_desk const&,
 
 // For programs of a user, to compare with what they have: one line for each request that was made
 // in these days, newest first, with what it cost and the entries in the books that say so. A task
-// for several terminals is one request.
+// for several terminals is one request. A refund counts on the day when it was made: in its
+// request's line, or else in a line of its own after them, like a reseller's sale or commission.
 sheets::table reconciliation(
     bureau::task_desk const&, bureau::money_desk const&, account_id, days, wording const&);
 

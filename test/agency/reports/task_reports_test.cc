@@ -1,3 +1,5 @@
+#include <span>
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -127,6 +129,44 @@ TEST_F(task_reports, reconcile_each_request_with_the_ledger) {
   }
   auto const left = home->money().balance(kAlice);
   EXPECT_EQ(100'000 - paid, agency::count(left.cash + left.held));
+}
+
+TEST_F(task_reports, reconcile_a_refund_on_the_day_that_it_is_made) {
+  using reason = agency::change_funds::reason;
+  auto const refund = [&](reason why, std::int64_t amount, std::optional<agency::task_id> task) {
+    EXPECT_TRUE(bureau::test::told_by<void>([&](auto done) {
+      home->money().change(
+          {.user = kAlice, .why = why, .amount = agency::fine_units{amount}, .task = task},
+          std::to_string(amount), "", std::move(done));
+    }));
+  };
+  auto const lines_of = [&](days period) {
+    return sheets::test::csv_lines(
+        reconciliation(home->tasks(), home->money(), kAlice, period, english()));
+  };
+  auto const first_day = today();
+  auto const task = carry_out(kAlice, "a-1", outcome::done);
+  refund(reason::refund, 30, task);
+  home.wait(std::chrono::days{1});
+  refund(reason::fare_refund, 500, task);
+  refund(reason::refund, 7, std::nullopt);
+
+  auto const first = lines_of(first_day);
+  ASSERT_EQ(first.size(), 2U);
+  EXPECT_THAT(std::span{first[0]}.subspan(9),
+              ElementsAre("priceRefund", "fareRefund", "commission", "net"));
+  EXPECT_THAT(std::span{first[1]}.subspan(9), ElementsAre("0.0030", "0.0000", "0.0000", "0.0070"));
+  auto const second = lines_of(today());
+  ASSERT_EQ(second.size(), 3U);
+  EXPECT_THAT(std::span{second[1]}.first(3), ElementsAre("", "", "fee_refund"));
+  EXPECT_THAT(std::span{second[2]}.first(3), ElementsAre("", first[1][1], "fare_refund"));
+  EXPECT_EQ(second[2][10], "0.0500");
+
+  auto net = std::int64_t{0};
+  auto const both = lines_of({first_day.first, today().last});
+  for (auto const& line : std::span{both}.subspan(1)) net += fine(line.at(12));
+  EXPECT_EQ(net, fine(first[1][12]) + fine(second[1][12]) + fine(second[2][12]));
+  EXPECT_EQ(100'000 - net, agency::count(home->money().balance(kAlice).cash));
 }
 
 }  // namespace
