@@ -41,6 +41,15 @@ operations:
       200: {description: Done., schema: AgencyBranches}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
+  getAgencyCurrency:
+    route: GET /api/v1/agency/currency
+    summary: Get the currency of agency money
+    description: Balances, prices and the fares of tasks are all in this currency, the setting `money.currency`.
+    permission: {zh: 查看代理币种, en: View the agency currency, roles: [customer]}
+    responses:
+      200: {description: Done., schema: AgencyCurrency}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
   listKeys:
     route: GET /api/v1/agency/keys
     summary: List my API keys
@@ -193,7 +202,7 @@ operations:
         description: Only entries of tasks of this type.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: terminal
         in: query
         required: false
@@ -291,6 +300,7 @@ schemas:
         last_sign_in_at
       ]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       user: {type: string}
       scope: {type: string}
       status: {type: string, enum: [waiting, active, disabled]}
@@ -298,31 +308,31 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       share: {type: integer}
       offices: {type: array, items: {type: string}}
       balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       held:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       credit:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       low_balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       since: {type: string, format: date-time}
       operations:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
         description: The task types that the user may submit now.
       granted:
         type: boolean
@@ -543,6 +553,7 @@ schemas:
     type: object
     required: [funds, next]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       funds:
         type: array
         items:
@@ -556,7 +567,7 @@ schemas:
             amount:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             staff: {type: string}
             task_id: {type: [string, "null"]}
             passed_on:
@@ -569,6 +580,7 @@ schemas:
     type: object
     required: [entries, next]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       entries: {type: array, items: {$ref: AgencyEntry}}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
 
@@ -576,6 +588,7 @@ schemas:
     type: object
     required: [days]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       days:
         type: array
         items:
@@ -586,19 +599,19 @@ schemas:
             opening:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             credits:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             debits:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             closing:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
       more: {type: boolean, description: "The list reached its limit of 1,000 days; ask again from the day after the last."}
 
   AgencyJoining:
@@ -607,16 +620,24 @@ schemas:
       scope: {type: string, description: The agency., x-max-bytes: 160}
       <<: *contact
 
+  AgencyCurrency:
+    type: object
+    required: [currency, exponent]
+    properties:
+      currency: {type: string, description: ISO 4217 code.}
+      exponent: {type: integer, description: The decimals of its minor unit.}
+
   AgencyTopUp:
     type: object
     required: [top_up_id, method, amount, status, created_at, payable_until, paid_at, way]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       top_up_id: {type: string}
       method: {type: string, enum: [alipay, wechat_pay, stripe, sandbox]}
       amount:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       status:
         type: string
         enum: [open, paid, closed]
@@ -638,6 +659,7 @@ schemas:
     type: object
     required: [methods, minimum, maximum, open]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       methods:
         type: array
         items: {type: string, enum: [alipay, wechat_pay, stripe, sandbox]}
@@ -645,18 +667,18 @@ schemas:
       minimum:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       maximum:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       open: {type: array, items: {$ref: AgencyTopUp}}
 
   NewAgencyTopUp:
     type: object
     required: [amount, method]
     properties:
-      amount: {type: string, description: 'CNY, from 10 to 50000, with at most two decimals: "100.50".', x-max-bytes: 160}
+      amount: {type: string, description: 'Within the bounds of `listTopUps`, in whole minor units: "100.50".', x-max-bytes: 160}
       method: {type: string, enum: [alipay, wechat_pay, stripe, sandbox], x-max-bytes: 160, x-unchecked: [enum]}
       device:
         type: string
@@ -671,8 +693,8 @@ schemas:
     properties:
       type:
         type: string
-        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
-      fee: {type: [string, "null"], description: "CNY, for the next task. Null: there is no price, and such a task is refused."}
+        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
+      fee: {type: [string, "null"], description: "For the next task. Null: there is no price, and such a task is refused."}
       charged: {type: [string, "null"], description: "`on_success`, `always` or `free`."}
       tiers:
         type: array
@@ -683,6 +705,7 @@ schemas:
     type: object
     required: [volume, prices, offices]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       volume: {type: integer, description: Tasks that have ended this month. It selects the tier.}
       prices: {type: array, items: {$ref: AgencyListedPrice}, description: For a task that names no office.}
       offices:

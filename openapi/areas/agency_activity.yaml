@@ -212,7 +212,7 @@ operations:
         description: Only tasks of this type.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: outcome
         in: query
         required: false
@@ -238,7 +238,7 @@ operations:
       - name: name
         in: path
         required: true
-        description: "`statement` (each change of an account, with its balance), `reconciliation` (what each request cost, by which entries),
+        description: "`statement` (each change of an account, with its balance), `reconciliation` (what each request cost, and refunds),
           `funds`, `tasks` or `figures`."
         schema: {type: string}
       - name: format
@@ -276,7 +276,7 @@ operations:
         description: "Of `tasks` and `figures`: only those."
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
           x-unchecked: [enum]
       - name: source
         in: query
@@ -406,7 +406,9 @@ schemas:
             text_en: {type: string}
             at: {type: string, format: date-time}
             read: {type: boolean}
-            count: {type: integer, description: How many events an alert stands for. It describes the newest.}
+            count: {type: integer, description: How many events an alert or a disruption stands for. It describes the newest.}
+            pnr: {type: string, description: "Of a disruption, unless its `subject` is a booking's reference."}
+            superseded: {type: boolean, description: There is a later disruption of that PNR or booking.}
       next: {type: [string, "null"], description: "For `before`, to see older ones; null: there are none."}
       unread: {type: integer}
 
@@ -427,6 +429,7 @@ schemas:
     type: object
     required: [rows]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       rows:
         type: array
         items:
@@ -439,11 +442,11 @@ schemas:
             fee:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             fare:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
             begun: {type: integer}
             waited_ms: {type: integer}
             worked_ms: {type: integer}
@@ -453,7 +456,7 @@ schemas:
             office: {type: string}
             type:
               type: string
-              enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+              enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
             source: {type: string, enum: [page, api, schedule, host]}
             outcome:
               type: string
@@ -465,8 +468,8 @@ schemas:
           type: object
           required: [fee, fare]
           properties:
-            fee: {type: string, description: CNY.}
-            fare: {type: string, description: CNY.}
+            fee: {type: string, description: Agency money.}
+            fare: {type: string, description: Agency money.}
             begins: {type: string, format: date-time}
             user: {type: string}
             terminal_id: {type: string}
@@ -525,7 +528,8 @@ schemas:
                   schedule_refused,
                   task_manual,
                   office_ending,
-                  announcement
+                  announcement,
+                  disruption
                 ]
             page: {type: boolean}
             email: {type: boolean}
@@ -571,6 +575,7 @@ schemas:
                   task_manual,
                   office_ending,
                   announcement,
+                  disruption,
                   alert_terminal_offline,
                   alert_task_failed,
                   alert_task_uncertain,

@@ -167,6 +167,11 @@ operations:
         required: false
         description: Only those that match.
         schema: {type: string, enum: [waiting, delivered, given_up, stopped]}
+      - name: about
+        in: query
+        required: false
+        description: Which callbacks to list; by default those of tasks.
+        schema: {type: string, enum: [tasks, disruptions]}
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
       - name: limit
         in: query
@@ -245,7 +250,7 @@ operations:
         description: Only tasks of this type.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: outcome
         in: query
         required: false
@@ -271,7 +276,7 @@ operations:
       - name: name
         in: path
         required: true
-        description: "`statement` (each change of an account, with its balance), `reconciliation` (what each request cost, by which entries),
+        description: "`statement` (each change of an account, with its balance), `reconciliation` (what each request cost, and refunds),
           `funds`, `tasks` or `figures`."
         schema: {type: string}
       - name: user
@@ -314,7 +319,7 @@ operations:
         description: "Of `tasks` and `figures`: only those."
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
           x-unchecked: [enum]
       - name: source
         in: query

@@ -253,7 +253,7 @@ operations:
         description: Only entries of tasks of this type.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: terminal
         in: query
         required: false
@@ -333,7 +333,7 @@ schemas:
       amount:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
         x-max-bytes: 160
       remark: {type: string, minLength: 1, maxLength: 500, x-max-bytes: 500}
       task_id: {type: string}
@@ -342,15 +342,16 @@ schemas:
     type: object
     required: [user, balance, held]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       user: {type: string}
       balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       held:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
 
   AgencyMemberWish:
     type: object
@@ -361,7 +362,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
         maxItems: 8
         x-unindexed: true
       granted:
@@ -371,12 +372,12 @@ schemas:
       credit:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
         x-max-bytes: 160
       low_balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
         x-max-bytes: 160
 
   AgencyMemberDetail:
@@ -437,7 +438,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
         description: All eight by default.
         maxItems: 8
         x-unindexed: true
@@ -453,7 +454,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
         maxItems: 8
         x-unindexed: true
       offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant., x-unindexed: true}

@@ -123,6 +123,7 @@ schemas:
     type: object
     required: [prices]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       prices: {type: array, items: {$ref: AgencyPrice}}
 
   AgencyPriceWish:
@@ -134,7 +135,7 @@ schemas:
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: Three capital letters and three digits.}
       type:
         type: string
-        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       charged: {type: string, enum: [on_success, always, free]}
       tiers:
         type: array
@@ -145,7 +146,7 @@ schemas:
             fee:
               type: string
               pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-              description: 'CNY, four digits behind the point: "12.3400".'
+              description: 'Agency money, with four decimals: "12.3400".'
               x-max-bytes: 160
             from: {type: integer, description: Tasks before this one in the month., minimum: 0, maximum: 1000000000}
         maxItems: 16
@@ -190,4 +191,4 @@ schemas:
       fee:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'

@@ -191,6 +191,7 @@ constexpr auto kTable = std::to_array<setting_row>({
      .key = "money.currency",
      .type = kind::currency,
      .standard = value_of(currency{}),
+     .least = value_of(currency{{'A', 'A', 'A'}}),
      .most = value_of(currency{{'Z', 'Z', 'Z'}}),
      .help_zh =
          "余额、价格和票款的币种，须与车票一致。更改后所有金额（含历史记录）的数字不变，不做换算",

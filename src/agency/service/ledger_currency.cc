@@ -19,35 +19,30 @@
 namespace chepiao::agency {
 namespace {
 
-struct mismatch_text {
-  std::string zh;
-  std::string en;
-  refusal_row row{};
-};
-
-// A refusal only points to its text, so each pair's is stored for the life of the process. Pairs
-// come from the setting and the catalog, never from a request.
-refusal_id mismatch_between(currency ledger, currency other) {
+// A refusal only points to its texts, so they are stored for the life of the process. There is one
+// for each pair of currencies, which come from the setting and the catalog, never from a request.
+refusal_id mismatch_saying(std::string zh, std::string en) {
   static auto mutex = std::mutex{};
-  static auto texts = std::map<std::pair<currency, currency>, mismatch_text>{};
+  static auto rows = std::map<std::pair<std::string, std::string>, refusal_row>{};
   auto const lock = std::lock_guard{mutex};
-  auto const [at, is_new] = texts.try_emplace({ledger, other});
-  auto& text = at->second;
+  auto const [at, is_new] =
+      rows.try_emplace({std::move(zh), std::move(en)}, row_of(refusal_code::currency_mismatch));
   if (is_new) {
-    text.zh = fmt::format(
-        "车票以 {1} 计价，代理余额的币种却是 {0}，系统不做换算。如果余额实际是 {1}，"
-        "请超级管理员把代理设置 money.currency 改为 {1}",
-        ledger.text(), other.text());
-    text.en = fmt::format(
-        "The ticket is priced in {1}, but agency balances are in {0}, and nothing is converted. If "
-        "the balances are really {1}, ask a super administrator to set the agency setting "
-        "money.currency to {1}",
-        ledger.text(), other.text());
-    text.row = row_of(refusal_code::currency_mismatch);
-    text.row.text_zh = text.zh;
-    text.row.text_en = text.en;
+    at->second.text_zh = at->first.first;
+    at->second.text_en = at->first.second;
   }
-  return refusal_id{text.row};
+  return refusal_id{at->second};
+}
+
+refusal_id fare_currency_mismatch(currency ledger, currency fare) {
+  return mismatch_saying(
+      fmt::format("车票以 {1} 计价，代理余额的币种却是 {0}，系统不做换算。如果余额实际是 {1}，"
+                  "请超级管理员把代理设置 money.currency 改为 {1}",
+                  ledger.text(), fare.text()),
+      fmt::format("The ticket is priced in {1}, but agency balances are in {0}, and nothing is "
+                  "converted. If the balances are really {1}, ask a super administrator to set the "
+                  "agency setting money.currency to {1}",
+                  ledger.text(), fare.text()));
 }
 
 bool has_had_money(api::agency_cloud& all) {
@@ -68,7 +63,24 @@ currency ledger_currency(api::agency_cloud const& all) {
 
 result<void> check_ledger_currency(api::agency_cloud const& all, currency money) {
   auto const own = ledger_currency(all);
-  return money == own ? result<void>{} : refuse(mismatch_between(own, money));
+  return money == own ? result<void>{} : refuse(fare_currency_mismatch(own, money));
+}
+
+result<void> check_catalog_currency(api::agency_cloud const& all) {
+  auto const catalog = all.with.catalog.current();
+  return catalog->schedule().stations.empty()
+             ? result<void>{}
+             : check_ledger_currency(all, catalog->schedule().money);
+}
+
+refusal_id payment_currency_mismatch(currency ledger, currency accepted) {
+  return mismatch_saying(
+      fmt::format(
+          "该支付方式只收 {1}，而代理余额的币种是 {0}。请换一种支付方式，或请管理员为您充值",
+          ledger.text(), accepted.text()),
+      fmt::format("This payment method takes only {1}, but agency balances are in {0}. Choose "
+                  "another method, or ask an administrator to recharge your balance",
+                  ledger.text(), accepted.text()));
 }
 
 bool is_currency_mismatch(refusal const& why) {

@@ -20,6 +20,10 @@ currency ledger_currency(api::agency_cloud const&);
 // Refusal: currency_mismatch, with a text that names both currencies. Recognise it with
 // is_currency_mismatch.
 result<void> check_ledger_currency(api::agency_cloud const&, currency);
+// The same for the tickets that this server sells, if it sells any.
+result<void> check_catalog_currency(api::agency_cloud const&);
+// The refusal for a payment method that does not take the ledger's currency.
+refusal_id payment_currency_mismatch(currency ledger, currency accepted);
 bool is_currency_mismatch(refusal const&);
 
 // An amount of the sales engine as agency money. Refusals: as check_ledger_currency; invalid_field

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "agency/directory/amount.h"
+#include "platform/base/currency_digits.h"
 #include "platform/text/ascii.h"
 #include "platform/text/json_members.h"
 #include "platform/text/scan.h"
@@ -20,6 +21,13 @@ std::optional<fine_units> reported_amount(boost::json::value const& result, std:
                                        : stringified_at(result, name);
   auto const amount = offices::amount_in(trim(text, kWhitespace));
   return amount && *amount >= fine_units{} ? amount : std::nullopt;
+}
+
+bool names_other_currency(boost::json::value const& result, currency ledger) {
+  auto const code = upper_case(stringified_at(result, "currency"));
+  auto named = currency{};
+  code.copy(named.code.data(), named.code.size());
+  return named.text() == code && is_iso_currency(named) && named != ledger;
 }
 
 void read_reported_tickets(boost::json::value const& from, report_task& into) {

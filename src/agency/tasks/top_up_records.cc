@@ -10,22 +10,27 @@
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
+#include "platform/base/currency_digits.h"
 #include "platform/db/values.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao::bureau {
 namespace {
 
+constexpr auto kFineDigits = 4;
 constexpr auto kTopUpReferenceMax = std::size_t{64};
 constexpr auto kClosedTopUpsKept = std::chrono::days{90};  // providers stop notifying after three
 constexpr auto kEveryTopUp =
-    "SELECT user, method, amount, state, created_at, paid_at, reference, id FROM top_ups";
+    "SELECT user, method, amount, state, created_at, paid_at, reference, id, currency "
+    "FROM top_ups";
 
 top_up top_up_in(sql::statement const& row) {
   auto out = top_up{};
   auto id = std::string{};
+  auto code = std::string{};
   read_row(row, out.user, out.method, out.amount, out.state, out.created_at, out.paid_at,
-           out.reference, id);
+           out.reference, id, code);
+  code.copy(out.money.code.data(), out.money.code.size());
   out.id = parse_payment_id(id).value_or(payment_id{});
   return out;
 }
@@ -55,15 +60,18 @@ std::optional<top_up> store_top_up(sql::connection& db, top_up const& wanted) {
   }
   run_once(db, "DELETE FROM top_ups WHERE state = 2 AND created_at < ?",
            wanted.created_at - kClosedTopUpsKept);
-  run_once(db, "INSERT INTO top_ups (id, user, method, amount, created_at) VALUES (?, ?, ?, ?, ?)",
-           to_text(wanted.id), wanted.user, wanted.method, wanted.amount, wanted.created_at);
+  run_once(db,
+           "INSERT INTO top_ups (id, user, method, amount, created_at, currency) "
+           "VALUES (?, ?, ?, ?, ?, ?)",
+           to_text(wanted.id), wanted.user, wanted.method, wanted.amount, wanted.created_at,
+           wanted.money.text());
   return wanted;
 }
 
 agency::change_funds recharge_of(top_up const& paid) {
   return {.user = paid.user,
           .why = agency::change_funds::reason::recharge,
-          .amount = fine_units_of(paid.amount),
+          .amount = fine_units_of(paid.amount, paid.money),
           .request = request_digest(account_id{}, fmt::format("top-up {}", to_text(paid.id)))};
 }
 
@@ -77,6 +85,16 @@ void mark_paid(writer& w, payment_id id, std::string reference) {
 }
 
 }  // namespace
+
+agency::fine_units fine_units_of(minor_units amount, currency money) {
+  return agency::fine_units{rescale_amount(count(amount), minor_digits(money), kFineDigits)};
+}
+
+std::optional<minor_units> minor_units_of(agency::fine_units amount, currency money) {
+  auto const out =
+      minor_units{rescale_amount(agency::count(amount), kFineDigits, minor_digits(money))};
+  return fine_units_of(out, money) == amount ? std::optional{out} : std::nullopt;
+}
 
 // The limits are checked while writing, where the top-ups of the same batch are visible.
 void top_up_records::begin(top_up wanted, told<std::optional<top_up>> done) {

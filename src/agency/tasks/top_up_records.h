@@ -25,19 +25,19 @@ inline constexpr auto kPayableTopUpsMax = std::size_t{10};  // of one user
 inline constexpr auto kOpenTopUpsOfUserMax = std::size_t{50};
 inline constexpr auto kOpenTopUpsMax = std::size_t{20'000};
 
-inline constexpr auto kFinePerFen = std::int64_t{100};
-constexpr agency::fine_units fine_units_of(minor_units fen) {
-  return agency::fine_units{count(fen) * kFinePerFen};
-}
+agency::fine_units fine_units_of(minor_units, currency);
+// Nothing for a fraction of a minor unit.
+std::optional<minor_units> minor_units_of(agency::fine_units, currency);
 
 enum class top_up_state : std::uint8_t { open, paid, closed };  // stored
 
-// An online payment into a user's balance, in CNY.
+// An online payment into a user's balance.
 struct top_up {
   payment_id id;
   account_id user{};
   std::string method{};  // "alipay"
   minor_units amount{};
+  currency money{};
   top_up_state state = top_up_state::open;
   instant created_at{};
   std::optional<instant> paid_at{};

@@ -10,8 +10,9 @@ inline constexpr auto kPayment = std::to_array<refusal_row>({
      "The payment notification has an invalid signature or content"},
     {"payment_provider_failed", 502, "支付服务暂不可用，请稍后重试",
      "The payment service is temporarily unavailable. Please try again later"},
-    {"invalid_top_up_amount", 422, "充值金额须在 10 元至 50,000 元之间，最多两位小数",
-     "A top-up must be between 10 and 50,000 yuan, with at most two decimals"},
+    {"invalid_top_up_amount", 422, "充值金额超出允许的范围，或小数位数多于该币种",
+     "The top-up is below the minimum or above the maximum, or has more decimals than its "
+     "currency"},
     {"too_many_top_ups", 409, "未支付的充值过多，请在 15 分钟后重试",
      "You have too many unpaid top-ups. Try again in 15 minutes"},
     {"refund_under_way", 409, "支付平台正在处理这笔退款，再人工退款会重复支付",

@@ -204,6 +204,7 @@ contract::AgencyDashboardCallbacks callback_health_json(request_context const& c
 
 result<contract::AgencyDashboard> get_agency_dashboard(request_context const& c) {
   auto out = contract::AgencyDashboard{};
+  out.currency = ledger_currency_json(c);
   if (auto const records = c.agencies->back.now(); records->members->find(c.caller) != nullptr) {
     auto const funds = c.agencies->tasks.money().balance(c.caller);
     out.balance =

@@ -4,10 +4,15 @@
 
 #include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "platform/text/ascii.h"
 #include "platform/text/text.h"
 
 namespace chepiao::api::agencies {
+
+std::string ledger_currency_json(request_context const& c) {
+  return std::string{agency::ledger_currency(*c.agencies).text()};
+}
 
 std::optional<instant> instant_of(std::optional<contract::timestamp> const& time) {
   return time ? std::optional{time->at} : std::nullopt;

@@ -58,6 +58,9 @@ optional_text code_json(std::optional<Code> const& code) {
   return code ? code->text() : optional_text{};
 }
 
+// The code of the currency that all agency money is in.
+std::string ledger_currency_json(request_context const&);
+
 // convert(c, row) for each row.
 template <typename Rows, typename Convert>
 auto rows_json(request_context const& c, Rows const& rows, Convert const& convert) {

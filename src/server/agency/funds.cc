@@ -10,6 +10,7 @@
 #include "contract/agency_account.h"
 #include "contract/agency_admin_members.h"
 #include "platform/base/await_result.h"
+#include "platform/base/currency_digits.h"
 #include "platform/base/enum_table.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
@@ -54,7 +55,8 @@ result<contract::AgencyBalance> change_funds(request_context const& c,
   TRY(outcome);
   c.audit_summary = body.kind + " " + offices::to_text(change.amount);
   auto const funds = money.balance(user);
-  return contract::AgencyBalance{.user = member_name(c, user),
+  return contract::AgencyBalance{.currency = ledger_currency_json(c),
+                                 .user = member_name(c, user),
                                  .balance = offices::to_text(funds.cash),
                                  .held = offices::to_text(funds.held)};
 }
@@ -77,7 +79,8 @@ result<contract::AgencyFunds> list_funds(request_context const& c,
   auto const filter = TRY(funds_filter_of(c, caller_reach(c), input));
   auto const found =
       c.agencies->tasks.money().changes(filter, TRY(page_at(input->before, input->limit)));
-  return contract::AgencyFunds{.funds = rows_json(c, found.rows, funds_change_json),
+  return contract::AgencyFunds{.currency = ledger_currency_json(c),
+                               .funds = rows_json(c, found.rows, funds_change_json),
                                .next = cursor_json(found.next)};
 }
 
@@ -91,7 +94,8 @@ result<contract::AgencyEntries> list_ledger_entries(
   auto const place = TRY(page_at(query.before, query.limit));
   auto const found = c.agencies->tasks.money().entries(
       user, place, {instant_of(query.from), instant_of(query.until)}, filter);
-  return contract::AgencyEntries{.entries = rows_json(c, found.rows, ledger_entry_json),
+  return contract::AgencyEntries{.currency = ledger_currency_json(c),
+                                 .entries = rows_json(c, found.rows, ledger_entry_json),
                                  .next = cursor_json(found.next)};
 }
 
@@ -100,6 +104,7 @@ result<contract::AgencyDays> list_daily_balances(request_context const& c,
   auto const user = TRY(subject_account(c));
   auto const query = TRY(input);
   auto out = contract::AgencyDays{};
+  out.currency = ledger_currency_json(c);
   for (auto const& each : c.agencies->tasks.money().days(user, query.from.days, query.until.days)) {
     out.days.push_back({.day = service_day{each.day},
                         .opening = offices::to_text(each.opening),
@@ -111,9 +116,16 @@ result<contract::AgencyDays> list_daily_balances(request_context const& c,
   return out;
 }
 
+result<contract::AgencyCurrency> get_ledger_currency(request_context const& c) {
+  auto const money = agency::ledger_currency(*c.agencies);
+  return contract::AgencyCurrency{.currency = std::string{money.text()},
+                                  .exponent = minor_digits(money)};
+}
+
 }  // namespace
 
 void add_funds_endpoints(endpoint_table& table) {
+  add_scoped<op::getAgencyCurrency>(table, get_ledger_currency);
   add_scoped<op::changeFunds>(table, change_funds);
   add_scoped<op::listFunds, op::listMemberFunds>(table, list_funds);
   add_scoped<op::listEntries, op::listMemberEntries>(table, list_ledger_entries);

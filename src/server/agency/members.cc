@@ -160,7 +160,8 @@ result<contract::AgencyMemberDetail> get_member(request_context const& c) {
   }
   auto const grants = records->offices->grants.find(member.account);
   if (grants == records->offices->grants.end()) return out;
-  for (auto const& [number, each] : grants->second) {
+  for (auto const& [number, stored] : grants->second) {
+    auto const each = records->offices->effective(stored);
     out.office_grants.push_back({.office = number.text(),
                                  .until = time_json(c, each.until),
                                  .suspended = each.is_suspended});
@@ -192,7 +193,8 @@ contract::AgencyMembership member_json(request_context const& c, offices::member
   auto const last = c.accounts.customers().last_sign_in_of(member.account);
   auto const records = c.agencies->back.now();
   auto const contact = may_see_contact(c, member) ? member.contact : offices::member_contact{};
-  return {.user = member.username,
+  return {.currency = ledger_currency_json(c),
+          .user = member.username,
           .scope = member.where.text(),
           .status = offices::name_of(member.status),
           .types = task_type_names(member.types),

@@ -37,6 +37,7 @@ contract::AgencyPrice price_rule_json(request_context const& c, offices::price_r
 result<contract::AgencyPrices> list_prices(request_context const& c) {
   auto const records = c.agencies->back.now();
   return contract::AgencyPrices{
+      .currency = ledger_currency_json(c),
       .prices = rows_json(c, records->prices_within(caller_reach(c)), price_rule_json)};
 }
 
@@ -123,7 +124,8 @@ result<contract::AgencyPriceList> get_price_list(request_context const& c) {
   auto const own_offices = records->offices_of(user, now);
   // A task that names no office goes to the user's only one.
   if (own_offices.size() == 1) question.office = own_offices.front();
-  auto out = contract::AgencyPriceList{.volume = question.volume,
+  auto out = contract::AgencyPriceList{.currency = ledger_currency_json(c),
+                                       .volume = question.volume,
                                        .prices = listed_prices_json(c, *records, question),
                                        .offices = {}};
   for (auto const office : own_offices) {

@@ -14,6 +14,7 @@
 #include "agency/reports/period.h"
 #include "agency/reports/tasks.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/task_words.h"
 #include "agency/tasks/list_limits.h"
 #include "back_office/shop/shop_content.h"
@@ -67,6 +68,7 @@ result<contract::AgencyStatistics> get_task_statistics(
   auto const refunds = c.agencies->tasks.statistics().refunds(filter);
   auto const rows = c.agencies->tasks.statistics().sum(filter);
   return contract::AgencyStatistics{
+      .currency = ledger_currency_json(c),
       .rows = contract::list_of(rows, row_json),
       .refunds = contract::list_of(refunds, refund_json),
       .more = std::max(rows.size(), refunds.size()) >= bureau::kStatisticsRowsMax};
@@ -187,7 +189,10 @@ result<http::response> write_export(request_context const& c) {
       .terminal = [records = c.agencies->back.now()](
                       agency::terminal_id id) { return office_and_pid(*records, id); },
       .has_codes = query.format != "pdf"};
-  auto const table = with_letterhead(c, TRY(exported_table(c, reach, query, words)));
+  auto const table = reports::with_currency(
+      with_letterhead(c, TRY(exported_table(c, reach, query, words))),
+      agency::ledger_currency(*c.agencies),
+      kind->name == "reconciliation" ? "currency" : words.in("币种", "Currency"), words);
   auto file = private_json(
       200, TRY(sheets::table_bytes(table, format, c.data_folder / "agency" / "exports")));
   file.content_type = sheets::content_type_of(format);

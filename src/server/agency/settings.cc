@@ -1,6 +1,10 @@
 #include "agency/service/cloud.h"
+#include "agency/service/currency_reasons.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/settings_in_force.h"
+#include "agency/tasks/top_up_records.h"
 #include "contract/agency_admin_settings.h"
+#include "platform/base/currency_digits.h"
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
@@ -27,7 +31,10 @@ contract::AgencySetting setting_json(request_context const& c,
                                      .from = code_json(current.from),
                                      .text_zh = row.help_zh,
                                      .text_en = row.help_en};
-  if (!row.choices.empty()) {
+  if (row.what == offices::setting::ledger_currency) {
+    out.value = ledger_currency_json(c);
+    out.standard = c.schedule.money.text();
+  } else if (!row.choices.empty()) {
     out.choices = contract::list_of(row.choices);
   } else if (row.type != offices::setting_row::kind::yes_or_no) {
     out.least = offices::text_of(row.what, row.least);
@@ -50,6 +57,23 @@ result<contract::AgencySettings> list_settings(request_context const& c,
                                     [&](auto const& row) { return setting_json(c, row, where); })};
 }
 
+// It changes what every balance is worth, so the right to change settings is not enough.
+result<void> check_new_currency(request_context const& c, std::string const& code) {
+  if (!c.accounts.access().may(c.caller, permission_of("changeFunds"), scope{})) {
+    return refuse(refusal_code::not_allowed);
+  }
+  auto money = currency{};
+  code.copy(money.code.data(), money.code.size());
+  if (money.text() != code || !is_iso_currency(money)) {
+    return refuse_field(field_reason::currency_unknown, "value");
+  }
+  auto const is_change = money != agency::ledger_currency(*c.agencies);
+  if (is_change && !c.agencies->tasks.top_ups().open().empty()) {
+    return refuse_field(field_reason::currency_has_top_ups, "value");
+  }
+  return {};
+}
+
 result<contract::AgencySetting> set_setting(request_context const& c,
                                             contract::AgencySettingQuery const& query,
                                             result<contract::AgencySettingWish> const& input) {
@@ -57,6 +81,7 @@ result<contract::AgencySetting> set_setting(request_context const& c,
   if (!setting) return refuse(refusal_code::not_found);
   auto const where = TRY(setting_scope(query));
   auto const body = TRY(input);
+  if (setting == offices::setting::ledger_currency) TRY(check_new_currency(c, body.value));
   c.audit_summary =
       TRY(c.agencies->back.settings.set(*setting, where, body.value, caller_as_editor(c))).text();
   TRY(cloud::put_in_force(*c.agencies, *setting));
@@ -66,6 +91,9 @@ result<contract::AgencySetting> set_setting(request_context const& c,
 result<void> clear_setting(request_context const& c, contract::AgencySettingQuery const& query) {
   auto const setting = offices::setting_named(c.path());
   if (!setting) return refuse(refusal_code::not_found);
+  if (setting == offices::setting::ledger_currency) {
+    return refuse_field(field_reason::currency_not_reset, "name");
+  }
   auto const where = TRY(setting_scope(query));
   c.audit_summary =
       TRY(c.agencies->back.settings.clear(*setting, where, caller_as_editor(c))).text();

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/tasks/top_up_records.h"
 #include "sales/command/refusals.h"
 
@@ -12,7 +13,8 @@ namespace {
 
 class stored_top_ups final : public payment::top_up_book {
  public:
-  explicit stored_top_ups(bureau::top_up_records& records) : records_{records} {}
+  explicit stored_top_ups(agency_cloud& service)
+      : service_{service}, records_{service.tasks.top_ups()} {}
 
   std::vector<payment::open_payment> open() override {
     auto out = std::vector<payment::open_payment>{};
@@ -31,14 +33,14 @@ class stored_top_ups final : public payment::top_up_book {
     for (auto& each : records_.paid(name_of(by), from, until)) {
       out.push_back({.payment = each.id,
                      .amount = each.amount,
-                     .money = kTopUpCurrency,
+                     .money = each.money,
                      .reference = std::move(each.reference)});
     }
     return out;
   }
 
   void credit(payment_id id, payment::money_seen const& seen, payment::till::done done) override {
-    if (seen.money != kTopUpCurrency) {
+    if (seen.money != agency::ledger_currency(service_)) {
       return done(refuse(refusal_code::payment_mismatch));
     }
     records_.credit(id, seen.amount, seen.reference, std::move(done));
@@ -49,20 +51,21 @@ class stored_top_ups final : public payment::top_up_book {
   }
 
  private:
+  agency_cloud const& service_;
   bureau::top_up_records& records_;
 };
 
 }  // namespace
 
 std::unique_ptr<payment::top_up_book> top_up_payments(agency_cloud* service) {
-  return service != nullptr ? std::make_unique<stored_top_ups>(service->tasks.top_ups()) : nullptr;
+  return service != nullptr ? std::make_unique<stored_top_ups>(*service) : nullptr;
 }
 
 payment::charge charge_of(bureau::top_up const& t) {
   return {.id = t.id,
           .order = {},
           .amount = t.amount,
-          .money = kTopUpCurrency,
+          .money = t.money,
           .begun_at = t.created_at,
           .until = t.created_at + bureau::kTopUpPayableFor,
           .is_top_up = true};

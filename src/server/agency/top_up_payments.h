@@ -12,8 +12,6 @@ namespace chepiao::api {
 
 struct agency_cloud;
 
-inline constexpr auto kTopUpCurrency = currency{{'C', 'N', 'Y'}};
-
 // The agencies' top-ups as the payment code sees them; null without agencies.
 std::unique_ptr<payment::top_up_book> top_up_payments(agency_cloud*);
 

@@ -7,6 +7,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/tasks/top_up_records.h"
 #include "contract/agency_account.h"
 #include "platform/base/await_result.h"
@@ -31,13 +32,13 @@ namespace {
 using bureau::top_up;
 using bureau::top_up_state;
 
-// The text of invalid_top_up_amount states these.
+// In minor units, which are of about the same worth in most currencies.
 constexpr auto kTopUpMin = minor_units{10'00};
 constexpr auto kTopUpMax = minor_units{50'000'00};
 constexpr auto kTopUpStates = std::to_array<std::string_view>({"open", "paid", "closed"});
 
-std::string top_up_amount_text(minor_units amount) {
-  return offices::to_text(bureau::fine_units_of(amount));
+std::string top_up_amount_text(minor_units amount, currency money) {
+  return offices::to_text(bureau::fine_units_of(amount, money));
 }
 
 bool may_top_up(request_context const& c) {
@@ -46,9 +47,10 @@ bool may_top_up(request_context const& c) {
 }
 
 contract::AgencyTopUp top_up_json(request_context const& c, top_up const& t) {
-  return {.top_up_id = to_text(t.id),
+  return {.currency = std::string{t.money.text()},
+          .top_up_id = to_text(t.id),
           .method = t.method,
-          .amount = top_up_amount_text(t.amount),
+          .amount = top_up_amount_text(t.amount, t.money),
           .status = enum_entry(kTopUpStates, t.state),
           .created_at = time_json(c, t.created_at),
           .payable_until =
@@ -57,12 +59,14 @@ contract::AgencyTopUp top_up_json(request_context const& c, top_up const& t) {
 }
 
 result<contract::AgencyTopUps> list_top_ups(request_context const& c) {
-  auto methods = c.payments.top_up_methods(kTopUpCurrency);
+  auto const money = agency::ledger_currency(*c.agencies);
+  auto methods = c.payments.top_up_methods(money);
   if (!may_top_up(c)) methods.clear();
   return contract::AgencyTopUps{
+      .currency = ledger_currency_json(c),
       .methods = contract::list_of(methods, [](payment_method each) { return name_of(each); }),
-      .minimum = top_up_amount_text(kTopUpMin),
-      .maximum = top_up_amount_text(kTopUpMax),
+      .minimum = top_up_amount_text(kTopUpMin, money),
+      .maximum = top_up_amount_text(kTopUpMax, money),
       .open = rows_json(c, c.agencies->tasks.top_ups().open(c.caller), top_up_json)};
 }
 
@@ -77,6 +81,7 @@ result<contract::AgencyTopUp> get_top_up(request_context const& c) {
 
 // The sandbox has no provider to wait for, so its top-up is credited here.
 result<top_up> store_top_up(request_context const& c, top_up const& requested) {
+  TRY(agency::record_ledger_currency(*c.agencies));
   auto& records = c.agencies->tasks.top_ups();
   auto const stored = TRY(await_result<std::optional<top_up>>(
       [&](auto done) { records.begin(requested, std::move(done)); }));
@@ -118,25 +123,38 @@ async_result<contract::AgencyTopUp> open_top_up(request_context const& c,
       });
 }
 
+result<payment_method> top_up_method(request_context const& c,
+                                     std::string_view name,
+                                     currency money) {
+  constexpr auto kYuan = currency{{'C', 'N', 'Y'}};  // all that Alipay and WeChat Pay take
+  auto const method = method_named(name);
+  auto const takes = [&](currency each) {
+    return method && std::ranges::count(c.payments.top_up_methods(each), *method) > 0;
+  };
+  if (takes(money)) return *method;
+  return refuse(takes(kYuan) ? agency::payment_currency_mismatch(money, kYuan)
+                             : refusal_code::unsupported_payment_method,
+                "method");
+}
+
 async_result<contract::AgencyTopUp> create_top_up(request_context const& c,
                                                   result<contract::NewAgencyTopUp> const& input) {
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
   auto const exact = offices::amount_in(body.amount);
-  auto const fen = minor_units{exact ? agency::count(*exact) / bureau::kFinePerFen : 0};
-  if (exact != bureau::fine_units_of(fen) || fen < kTopUpMin || fen > kTopUpMax) {
+  auto const money = agency::ledger_currency(*c.agencies);
+  auto const amount = exact ? bureau::minor_units_of(*exact, money) : std::nullopt;
+  if (!amount || *amount < kTopUpMin || *amount > kTopUpMax) {
     return refuse(refusal_code::invalid_top_up_amount, "amount");
   }
-  auto const method = method_named(body.method);
-  if (!method || std::ranges::count(c.payments.top_up_methods(kTopUpCurrency), *method) == 0) {
-    return refuse(refusal_code::unsupported_payment_method, "method");
-  }
+  auto const method = TRY(top_up_method(c, body.method, money));
   if (!may_top_up(c)) return refuse(refusal_code::not_allowed);
   // No order has the id 0, so this is never the id of an order's payment.
   auto const requested = top_up{.id = payment_named(c.caller, order_id{}, key),
                                 .user = c.caller,
-                                .method = std::string{name_of(*method)},
-                                .amount = fen};
+                                .method = std::string{name_of(method)},
+                                .amount = *amount,
+                                .money = money};
   using enum payment::buyer::device;
   return c.run_on(pool_name::agency,
                   [&c, requested, device = body.device == "phone" ? phone : computer] {

@@ -29,7 +29,9 @@ class top_ups : public testing::Test {
     return told_by<void>([&](auto done) { home_->top_ups().close(id(number), std::move(done)); });
   }
   top_up_state state_of(std::uint64_t number) { return home_->top_ups().find(id(number))->state; }
-  bool is_credited_once() { return home_->money().balance(kAlice).cash == fine_units_of(kAmount); }
+  bool is_credited_once() {
+    return home_->money().balance(kAlice).cash == fine_units_of(kAmount, currency{});
+  }
 
   // The service ends at that point of the credit's flush, and starts again.
   void crash_while_crediting(std::function<void()>& point) {

@@ -139,7 +139,7 @@ TEST_F(exports, name_states_and_terminals_after_the_codes) {
   EXPECT_EQ(tasks.at(2).at(14), "已完成");
   EXPECT_EQ(tasks.at(2).at(15), "BJP001/A1");
   EXPECT_THAT(h.ask("GET", kOwn + "figures?by=terminal,outcome&format=csv", "", h.wei).body,
-              HasSubstr(",BJP001/A1,已完成\r\n"));
+              HasSubstr(",BJP001/A1,已完成,CNY\r\n"));
 }
 
 TEST_F(exports, all_take_a_first_and_a_last_day) {

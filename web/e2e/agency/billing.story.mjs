@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { signInToApi } from '../console/harness.mjs'
 import { mockProviders } from '../../../test/drill/mock-providers.mjs'
 import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
+import { inYuan } from './fixture.mjs'
 
 const folder = newFolder('providers')
 process.on('exit', () => removeFolder(folder))
@@ -28,12 +29,12 @@ export default async function ({ open, step, t, server: { url, north, south }, d
 
   await step('a user tops up by QR code, or on a phone at the provider', async () => {
     await user.goto('/billing?recharge=1')
-    await user.field(t('a.billing.amountYuan')).fill('5')
+    await user.field(t('a.billing.amountIn', inYuan(t))).fill('5')
     await user.field(t(device === 'phone' ? 'payment.methods.stripe' : 'payment.methods.alipay')).check()
     await user.button(t('a.billing.topUp.pay')).click()
     await user.page.locator('[aria-invalid=true]').waitFor()
     await user.inspect('top-up')
-    await user.field(t('a.billing.amountYuan')).fill('￥１,200.50')
+    await user.field(t('a.billing.amountIn', inYuan(t))).fill('￥１,200.50')
     await user.button(t('a.billing.topUp.pay')).click()
     await user.page.waitForURL(/top_up=|\/pay\//)
     const [id, payment] = [...providers.payments].at(-1)
@@ -60,7 +61,7 @@ export default async function ({ open, step, t, server: { url, north, south }, d
     await admin.page.getByRole('tab').first().waitFor()
     await admin.button(t('a.billing.change.action')).click()
     await admin.field(t('a.billing.kind'), dialogOf(admin)).selectOption('deduction')
-    await admin.field(t('a.billing.amountYuan')).fill('200')
+    await admin.field(t('a.billing.amountIn', inYuan(t))).fill('200')
     await admin.field(t('a.billing.remark')).fill('=重复出票 <b>')
     await admin.button(t('a.billing.change.review')).click()
     await dialogOf(admin).getByText('¥2,000.00').waitFor()
@@ -77,7 +78,7 @@ export default async function ({ open, step, t, server: { url, north, south }, d
   await step('the operator sees a recharge at once, although their own balance stays', async () => {
     const operator = await open({ username: 'staff' })
     await operator.goto('/billing?user=south-user&recharge=1')
-    await operator.field(t('a.billing.amountYuan')).fill('77')
+    await operator.field(t('a.billing.amountIn', inYuan(t))).fill('77')
     await operator.field(t('a.billing.remark')).fill('bank transfer')
     await operator.button(t('a.billing.change.review')).click()
     await operator.inspect('recharge')
@@ -95,10 +96,10 @@ export default async function ({ open, step, t, server: { url, north, south }, d
   await step('and sets a price with a tier, which the user then sees', async () => {
     await admin.goto('/prices?add=1')
     await admin.field(t('a.ui.operation')).selectOption('issue_ticket')
-    await admin.field(t('a.prices.form.fee')).fill('3')
+    await admin.field(t('a.prices.form.fee', inYuan(t))).fill('3')
     await admin.button(t('a.prices.form.addTier')).click()
     await admin.field(t('a.prices.form.after')).fill('1,000')
-    await admin.field(t('a.prices.form.tierFee')).fill('2.5')
+    await admin.field(t('a.prices.form.tierFee', inYuan(t))).fill('2.5')
     await admin.button(t('c.ui.save')).click()
     await admin.page.getByText(t('a.prices.form.notOwn')).waitFor()
     await admin.inspect('price')

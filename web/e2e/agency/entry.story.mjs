@@ -1,7 +1,7 @@
 // A user submits tasks by text, voice and form, schedules one, and types at the host.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { inDays } from './fixture.mjs'
+import { inDays, inYuan } from './fixture.mjs'
 import { removeRecogniser, simulateRecogniser } from './recogniser.mjs'
 import { addTerminal } from './terminal.mjs'
 
@@ -145,7 +145,7 @@ export default async function ({ open, step, t, language, server: { url, staff, 
     await type(said.train)
     await field(e('form.train')).waitFor()
     assert.equal(await field(e('form.from')).inputValue(), 'BJP')
-    assert.equal(await field(e('form.seatFareMax')).inputValue(), '600')
+    assert.equal(await field(e('form.seatFareMax', inYuan(t))).inputValue(), '600')
     await page.getByRole('button', { name: e('trainTypes.G'), pressed: true }).waitFor()
     await me.inspect('limits')
   })

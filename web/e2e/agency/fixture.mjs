@@ -11,6 +11,8 @@ import { addTerminal } from './terminal.mjs'
 
 export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 export const flight = { from: 'PEK', to: 'SHA', date: inDays(3), flight: 'CA1501', cabin: 'Y' }
+// The parameter of labels that name the currency.
+export const inYuan = (t) => ({ currency: t('a.ui.yuan') })
 
 const agency = '/admin/agency'
 
@@ -37,8 +39,8 @@ async function addPart(url, staff, part, office) {
 }
 
 // `empty` starts `serve --agency-only` on an empty folder, as a newcomer does. `agencyOnly` then adds the accounts and offices.
-export async function startAgencyServer({ empty = false, agencyOnly = empty, rail = false, flags = [] } = {}) {
-  const server = await startServer({ empty: agencyOnly, flags: [...(agencyOnly ? ['--agency-only'] : []), '--callback-network', '127.0.0.0/8', ...flags] })
+export async function startAgencyServer({ empty = false, agencyOnly = empty, rail = false, feed = undefined, flags = [] } = {}) {
+  const server = await startServer({ empty: agencyOnly, feed, flags: [...(agencyOnly ? ['--agency-only'] : []), '--callback-network', '127.0.0.0/8', ...flags] })
   if (empty) return server
   try {
     if (agencyOnly) {

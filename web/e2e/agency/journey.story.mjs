@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
 import { administrator } from '../console/setup.steps.mjs'
 import { followSidebar } from '../console/sidebar.steps.mjs'
+import { inYuan } from './fixture.mjs'
 
 const inProject = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
 const examples = [...readFileSync(inProject('docs/agencies/python.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)].map(([, code]) => code)
@@ -87,7 +88,7 @@ async function play({ open, step, t, language, server: { url, program } }, runEx
     await button(t('a.guide.useOwnAccount')).click()
     await expectNext('price')
     await follow('price')
-    await field(t('a.prices.form.fee')).fill('1.5')
+    await field(t('a.prices.form.fee', inYuan(t))).fill('1.5')
     await save()
     await expectNext('terminal')
   })

@@ -72,4 +72,21 @@ export default async function ({ open, step, t, server }) {
     await user.field(t('a.help.search')).fill('<b>zebra')
     await user.page.getByText(t('a.help.notFound')).waitFor()
   })
+
+  await step('the super admin restates the currency, and the pages follow', async () => {
+    const staff = await open({ username: 'staff' })
+    await staff.goto('/settings')
+    await rowOf(staff, 'money.currency').getByRole('textbox').fill('eur')
+    await staff.page.keyboard.press('Enter')
+    const confirm = staff.button(t('a.settings.restate.action', { to: 'EUR' }))
+    await confirm.waitFor()
+    await staff.inspect('restate')
+    await confirm.click()
+    await rowOf(staff, 'money.low_balance').getByText('€100.00').waitFor()
+    const user = await open({ username: 'north-user' })
+    await user.goto('/billing')
+    await user.page.getByRole('main').getByText('€999.50').first().waitFor()
+    assert.doesNotMatch(await user.page.locator('body').innerText(), /¥|元|CNY/)
+    await user.inspect('euros')
+  })
 }

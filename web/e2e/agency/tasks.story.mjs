@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { flight, inDays } from './fixture.mjs'
+import { flight, inDays, inYuan } from './fixture.mjs'
 import { addTerminal } from './terminal.mjs'
 
 const booking = {
@@ -99,12 +99,12 @@ export default async ({ open, step, t, server }) => {
     assert(await confirm.isDisabled())
     await admin.field(t('a.tasks.settle.checked')).check()
     await admin.field(t('a.tasks.reason')).fill('DETR')
-    await admin.field(t('a.tasks.settle.fare')).fill('19,000')
+    await admin.field(t('a.tasks.settle.fare', inYuan(t))).fill('19,000')
     await admin.field(t('a.tasks.settle.numbers')).fill('999-1234567890-91')
     await confirm.click()
     await decision.getByText(t('a.tasks.settle.userShort', { user: north.user })).waitFor()
     await admin.inspect('settle')
-    await admin.field(t('a.tasks.settle.fare')).fill('８６０.5')
+    await admin.field(t('a.tasks.settle.fare', inYuan(t))).fill('８６０.5')
     await confirm.click()
     await admin.page.getByText(t('a.tasks.entries.fare')).waitFor()
     await admin.page.getByRole('listitem').getByText('999-1234567891').waitFor()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { Wallet } from 'lucide-vue-next'
 import { useMembership } from '../../shared/membership'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 
 const membership = useMembership()
 const member = computed(() => (membership.data?.status === 'active' ? membership.data : undefined))
@@ -18,6 +18,6 @@ const isLow = computed(() => Number(member.value?.balance) < Number(member.value
   >
     <Wallet class="size-4 max-sm:hidden" aria-hidden="true" />
     <span class="sr-only">{{ $t(isLow ? 'a.billing.lowBalance' : 'a.billing.balance') }}</span>
-    {{ yuan(member.balance) }}
+    {{ ledgerAmount(member.balance) }}
   </RouterLink>
 </template>

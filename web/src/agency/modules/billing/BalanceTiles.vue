@@ -7,7 +7,7 @@ import AsyncContent from '@/console/ui/AsyncContent.vue'
 import StatTile from '@/console/ui/StatTile.vue'
 import { useLive } from '../../shared/live'
 import { useMembership, type Membership } from '../../shared/membership'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { getStatistics } from '../reports/api'
 import { getMember } from '../users/api'
 import { rootOf, userQueryOf, type Payer } from './api'
@@ -29,13 +29,13 @@ useLive(['money'], usage.reload, 10_000)
 <template>
   <AsyncContent v-slot="{ data }" :of="member">
     <div v-if="data" class="grid grid-cols-2 gap-3 lg:grid-cols-4">
-      <StatTile :label="$t('a.billing.balance')" :value="yuan(data.balance)" :tone="Number(data.balance) < 0 ? 'danger' : isLow ? 'warn' : undefined">
-        {{ $t('a.billing.warnsBelow', { amount: yuan(data.low_balance) }) }}
+      <StatTile :label="$t('a.billing.balance')" :value="ledgerAmount(data.balance)" :tone="Number(data.balance) < 0 ? 'danger' : isLow ? 'warn' : undefined">
+        {{ $t('a.billing.warnsBelow', { amount: ledgerAmount(data.low_balance) }) }}
       </StatTile>
-      <StatTile :label="$t('a.billing.held')" :value="yuan(data.held)">{{ $t('a.billing.heldText') }}</StatTile>
-      <StatTile :label="$t('a.billing.credit')" :value="yuan(data.credit)">{{ $t('a.billing.creditText') }}</StatTile>
-      <StatTile v-if="used" :label="$t('a.billing.monthFees')" :value="yuan(used.fee)" :to="{ path: '/reports', query: { report: 'revenue', ...month, ...userQueryOf(payer) } }">
-        {{ $t('a.billing.monthUse', { tasks: format.number(used.tasks), fares: yuan(used.fare) }) }}
+      <StatTile :label="$t('a.billing.held')" :value="ledgerAmount(data.held)">{{ $t('a.billing.heldText') }}</StatTile>
+      <StatTile :label="$t('a.billing.credit')" :value="ledgerAmount(data.credit)">{{ $t('a.billing.creditText') }}</StatTile>
+      <StatTile v-if="used" :label="$t('a.billing.monthFees')" :value="ledgerAmount(used.fee)" :to="{ path: '/reports', query: { report: 'revenue', ...month, ...userQueryOf(payer) } }">
+        {{ $t('a.billing.monthUse', { tasks: format.number(used.tasks), fares: ledgerAmount(used.fare) }) }}
       </StatTile>
     </div>
   </AsyncContent>

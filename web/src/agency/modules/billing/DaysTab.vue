@@ -11,7 +11,7 @@ import DataTable from '@/console/ui/DataTable.vue'
 import FilterBar from '@/console/ui/FilterBar.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useLive } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { listDays, rootOf, userQueryOf, type Day, type Payer } from './api'
 import ExportMenu from './ExportMenu.vue'
 import { useDays } from './useDays'
@@ -28,7 +28,7 @@ const query = computed(() => ({ ...userQueryOf(payer), ...range }))
 const columns = computed((): Column<Day>[] => [
   { id: 'day', header: t('a.billing.days.day') },
   ...(['opening', 'credits', 'debits', 'closing'] as const).map((id) => ({
-    id, header: t(`a.billing.days.${id}`), numeric: true, secondary: id === 'opening', text: (row: Day) => yuan(row[id]),
+    id, header: t(`a.billing.days.${id}`), numeric: true, secondary: id === 'opening', text: (row: Day) => ledgerAmount(row[id]),
   })),
 ])
 </script>

@@ -9,8 +9,8 @@ import DataTable from '@/console/ui/DataTable.vue'
 import FilterBar from '@/console/ui/FilterBar.vue'
 import FormField from '@/console/ui/FormField.vue'
 import { useLive } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
-import { signedYuan } from './amounts'
+import { ledgerAmount } from '../../shared/ledgerMoney'
+import { signedAmount } from './amounts'
 import { listEntries, type Entry, type Payer } from './api'
 import TaskFilters from './TaskFilters.vue'
 import { useDays } from './useDays'
@@ -34,7 +34,7 @@ useLive(['money'], () => list.isFirst && list.reload(), 1_000)
 const isUsers = (account: string): boolean => account === 'cash' || account === 'held'
 // A hold and its release move money between the user's own accounts, so they have no sign.
 const isHold = ({ from, to }: Entry): boolean => isUsers(from) && isUsers(to)
-const amountOf = (row: Entry): string => (isHold(row) ? yuan(row.amount) : signedYuan(isUsers(row.to) ? row.amount : `-${row.amount}`))
+const amountOf = (row: Entry): string => (isHold(row) ? ledgerAmount(row.amount) : signedAmount(isUsers(row.to) ? row.amount : `-${row.amount}`))
 
 const columns = computed((): Column<Entry>[] => [
   { id: 'at', header: t('a.billing.time'), text: (row) => format.dateTime(row.at) },

@@ -13,9 +13,9 @@ import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useChanges } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
+import { inLedgerCurrency, ledgerAmount } from '../../shared/ledgerMoney'
 import { getMember, type MemberDetail } from '../users/api'
-import { signedYuan, typedYuan } from './amounts'
+import { signedAmount, typedAmount } from './amounts'
 import { changeFunds } from './api'
 import UserField from './UserField.vue'
 
@@ -36,12 +36,12 @@ const isConfirming = ref(false)
 const form = useForm({ user: username, kind: 'recharge' as (typeof kinds)[number], amount: '', remark: '' }, {
   validate: ({ user, amount, remark }) => ({
     user: user ? user === session.username && t('a.billing.change.notOwn') : t('c.ui.required'),
-    amount: !(Number(typedYuan(amount)) > 0) && t('c.ui.invalidAmount', { example: '500' }),
+    amount: !(Number(typedAmount(amount)) > 0) && t('c.ui.invalidAmount', { example: '500' }),
     remark: remark.trim() ? new TextEncoder().encode(remark.trim()).length > remarkBytesMax && t('a.billing.change.tooLong') : t('c.ui.required'),
   }),
   submit: async (): Promise<void> => (isConfirming.value ? save() : review()),
 })
-const amount = computed((): string => `${form.values.kind === 'deduction' ? '-' : ''}${typedYuan(form.values.amount) ?? '0'}`)
+const amount = computed((): string => `${form.values.kind === 'deduction' ? '-' : ''}${typedAmount(form.values.amount) ?? '0'}`)
 const isOverdrawn = computed((): boolean => form.values.kind === 'deduction' && Number(member.value?.balance) + Number(amount.value) + (access.hasBranchOnly ? 0 : Number(member.value?.credit)) < 0)
 const kindOptions = computed(() => kinds.map((value) => ({ value, text: t(`a.billing.kinds.${value}`) })))
 watch(() => form.errors, (errors) => Object.keys(errors).length > 0 && (isConfirming.value = false))
@@ -57,7 +57,7 @@ async function save(): Promise<void> {
   // The remark is no part of the key: correcting it after a lost answer must not pay twice.
   const { balance } = await changeFunds(user, change, key.keyFor([user, kind, change.amount]))
   key.done()
-  toast(t('a.billing.change.done', { user, balance: yuan(balance) }))
+  toast(t('a.billing.change.done', { user, balance: ledgerAmount(balance) }))
   announce({ about: 'money' }) // the streams report only one's own balance
   emit('close')
 }
@@ -70,8 +70,8 @@ async function save(): Promise<void> {
   >
     <div v-if="isConfirming && member" role="status" class="space-y-1 rounded-lg bg-paper p-4 text-center wrap-anywhere">
       <p>{{ t(`a.billing.kinds.${form.values.kind}`) }} · {{ member.user }}</p>
-      <p class="text-3xl font-semibold">{{ signedYuan(amount) }}</p>
-      <p class="text-muted">{{ t('a.billing.change.result', { before: yuan(member.balance), after: yuan(Number(member.balance) + Number(amount)) }) }}</p>
+      <p class="text-3xl font-semibold">{{ signedAmount(amount) }}</p>
+      <p class="text-muted">{{ t('a.billing.change.result', { before: ledgerAmount(member.balance), after: ledgerAmount(Number(member.balance) + Number(amount)) }) }}</p>
       <p v-if="isOverdrawn" class="text-danger">{{ t('a.billing.change.userShort', { user: member.user }) }}</p>
       <p>{{ form.values.remark }}</p>
       <UiButton variant="quiet" :disabled="form.pending" @click="isConfirming = false">{{ t('c.ui.edit') }}</UiButton>
@@ -82,7 +82,7 @@ async function save(): Promise<void> {
       <UserField v-else v-model="form.values.user" :error="form.errors.user" />
       <div class="grid grid-cols-2 gap-3">
         <UiSelect v-model="form.values.kind" :label="t('a.billing.kind')" :options="kindOptions" />
-        <FormField v-model="form.values.amount" :label="t('a.billing.amountYuan')" :error="form.errors.amount" inputmode="decimal" autocomplete="off" />
+        <FormField v-model="form.values.amount" :label="t('a.billing.amountIn', inLedgerCurrency())" :error="form.errors.amount" inputmode="decimal" autocomplete="off" />
       </div>
       <FormField v-model="form.values.remark" :label="t('a.billing.remark')" :hint="t('a.billing.change.remarkHint')" :error="form.errors.remark" autocomplete="off" />
     </template>

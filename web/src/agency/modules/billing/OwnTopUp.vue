@@ -8,7 +8,7 @@ import AsyncContent from '@/console/ui/AsyncContent.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useLive } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { getTopUpOptions, type TopUp } from './api'
 import TopUpDialog from './TopUpDialog.vue'
 import TopUpProgress from './TopUpProgress.vue'
@@ -31,7 +31,7 @@ function follow(topUp: TopUp): void {
 <template>
   <UiNotice v-if="options.data?.open.length">
     <p v-for="each in options.data.open.slice(0, 3)" :key="each.top_up_id">
-      {{ $t('a.billing.topUp.open', { amount: yuan(each.amount), time: format.time(each.created_at) }) }}
+      {{ $t('a.billing.topUp.open', { amount: ledgerAmount(each.amount), time: format.time(each.created_at) }) }}
       <button type="button" class="link min-h-6" @click="shown.top_up = each.top_up_id">{{ $t('a.billing.topUp.check') }}</button>
     </p>
   </UiNotice>

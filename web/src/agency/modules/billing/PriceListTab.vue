@@ -7,7 +7,7 @@ import { useResource } from '@/console/composables/useResource'
 import AsyncContent from '@/console/ui/AsyncContent.vue'
 import type { Column } from '@/console/ui/column'
 import DataTable from '@/console/ui/DataTable.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import PriceTiers from '../prices/PriceTiers.vue'
 import { getPriceList, type ListedPrice, type Payer } from './api'
 
@@ -26,7 +26,7 @@ const rows = computed((): Row[] =>
 )
 const columns = computed((): Column<Row>[] => [
   { id: 'type', header: t('a.ui.operation'), text: ({ type, office }) => [t(`a.ui.types.${type}`), office].filter(Boolean).join(' · ') },
-  { id: 'fee', header: t('a.billing.prices.now'), numeric: true, text: ({ fee }) => (fee === null ? t('a.billing.prices.none') : yuan(fee)) },
+  { id: 'fee', header: t('a.billing.prices.now'), numeric: true, text: ({ fee }) => (fee === null ? t('a.billing.prices.none') : ledgerAmount(fee)) },
   { id: 'charged', header: t('a.prices.charged'), text: ({ charged }) => charged && t(`a.prices.charging.${charged}`) },
   ...(rows.value.some(({ tiers }) => tiers.length > 1) ? [{ id: 'tiers', header: t('a.prices.tiers'), text: () => '' }] : []),
   ...(rows.value.some(({ until }) => until) ? [{ id: 'until', header: t('a.prices.validUntil'), text: ({ until }: Row) => until && format.dateTime(until) }] : []),

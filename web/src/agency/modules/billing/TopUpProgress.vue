@@ -11,7 +11,7 @@ import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
 import { useLive } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { getTopUp, type TopUp } from './api'
 
 const { id } = defineProps<{ id: string; way?: TopUp['way'] }>()
@@ -33,12 +33,12 @@ useIntervalFn(reloadWhileOpen, 2_000)
           <p class="text-lg font-semibold">{{ $t('payment.scan', { method: $t(`payment.methods.${data.method}`) }) }}</p>
           <CodePicture :svg="way.svg" :label="$t('a.billing.topUp.code')" class="mx-auto size-60" />
         </template>
-        <p role="status" class="flex items-center justify-center gap-3"><UiSpinner class="text-rail" />{{ $t('payment.waiting', { amount: yuan(data.amount) }) }}</p>
+        <p role="status" class="flex items-center justify-center gap-3"><UiSpinner class="text-rail" />{{ $t('payment.waiting', { amount: ledgerAmount(data.amount) }) }}</p>
         <p v-if="data.payable_until" class="text-sm text-muted">{{ $t('a.billing.topUp.until', { time: format.time(data.payable_until) }) }}</p>
       </div>
       <p v-else-if="data.status === 'paid'" role="status" class="space-y-2 text-center text-lg font-semibold">
         <CircleCheck class="mx-auto size-12 text-rail" aria-hidden="true" />
-        <span class="block">{{ $t('a.billing.topUp.paid', { amount: yuan(data.amount) }) }}</span>
+        <span class="block">{{ $t('a.billing.topUp.paid', { amount: ledgerAmount(data.amount) }) }}</span>
       </p>
       <UiNotice v-else tone="warn">{{ $t('a.billing.topUp.closed') }}</UiNotice>
     </AsyncContent>

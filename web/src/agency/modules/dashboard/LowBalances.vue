@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import PageSection from '@/console/ui/PageSection.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import type { Summary } from './api'
 
 defineProps<{ low: NonNullable<Summary['low_balances']> }>()
@@ -16,7 +16,7 @@ defineProps<{ low: NonNullable<Summary['low_balances']> }>()
       <li v-for="each in low.users" :key="each.user">
         <RouterLink :to="`/users/${encodeURIComponent(each.user)}`" class="flex justify-between gap-3 px-4 py-2 -outline-offset-3 hover:bg-paper">
           <span class="truncate">{{ each.user }}</span>
-          <span class="shrink-0"><b class="text-warn">{{ yuan(each.balance) }}</b> <span class="text-sm text-muted">{{ $t('a.dashboard.below', { amount: yuan(each.low_balance) }) }}</span></span>
+          <span class="shrink-0"><b class="text-warn">{{ ledgerAmount(each.balance) }}</b> <span class="text-sm text-muted">{{ $t('a.dashboard.below', { amount: ledgerAmount(each.low_balance) }) }}</span></span>
         </RouterLink>
       </li>
     </ul>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
 import StatTile from '@/console/ui/StatTile.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { stateGroups } from '../tasks/filters'
 import { useTaskFormat } from '../tasks/useTaskFormat'
 import type { Summary } from './api'
@@ -20,8 +20,8 @@ const terminals = computed(() => (summary.offices ?? []).reduce((sum, each) => (
 
 <template>
   <div class="grid grid-cols-2 gap-4 *:first:nth-last-[odd]:col-span-2 md:grid-cols-3 md:has-[>:nth-child(7)]:grid-cols-4">
-    <StatTile v-if="summary.balance" :label="t('a.dashboard.balance')" :value="yuan(summary.balance.balance)" to="/billing?own=1" :tone="summary.balance.low ? 'warn' : undefined">
-      {{ summary.balance.low ? t('a.dashboard.low') : t('a.dashboard.held', { amount: yuan(summary.balance.held) }) }}
+    <StatTile v-if="summary.balance" :label="t('a.dashboard.balance')" :value="ledgerAmount(summary.balance.balance)" to="/billing?own=1" :tone="summary.balance.low ? 'warn' : undefined">
+      {{ summary.balance.low ? t('a.dashboard.low') : t('a.dashboard.held', { amount: ledgerAmount(summary.balance.held) }) }}
     </StatTile>
     <template v-if="tasks">
       <StatTile :label="t('a.dashboard.doneToday')" :value="format.number(tasks.today.DONE)" :to="tasksIn('DONE', tasks.today_begins)">

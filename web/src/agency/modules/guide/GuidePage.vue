@@ -9,10 +9,11 @@ import LinkButton from '@/console/ui/LinkButton.vue'
 import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { useLive } from '../../shared/live'
 import { useMembership } from '../../shared/membership'
 import { useOwnScope } from '../users/useOwnScope'
-import { enrolSelf, loadFacts } from './api'
+import { enrolSelf, loadFacts, trialCredit } from './api'
 import { stepsOf } from './steps'
 
 const username = useSessionStore().username ?? ''
@@ -58,7 +59,7 @@ const { run: enrol, pending: isEnrolling, problem } = useAsyncAction(async () =>
                 {{ $t(`a.guide.steps.${step.name}.title`) }}
                 <span class="sr-only">{{ $t(step.isDone ? 'a.guide.done' : 'a.guide.missing') }}</span>
               </h2>
-              <p class="text-muted">{{ $t(`a.guide.steps.${step.name}.text`) }}</p>
+              <p class="text-muted">{{ $t(`a.guide.steps.${step.name}.text`, { credit: ledgerAmount(trialCredit) }) }}</p>
             </div>
             <div v-if="!step.isDone" class="flex flex-wrap gap-2">
               <UiButton

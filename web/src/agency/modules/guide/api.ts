@@ -17,10 +17,12 @@ export async function loadFacts(signal: AbortSignal): Promise<SetupFacts> {
   return { offices, members, prices, terminals, hasTask, hasCallback: callbacks.length > 0 }
 }
 
+export const trialCredit = '100'
+
 // Lets an administrator submit tasks to these offices. An empty account gets a small credit limit,
 // because nobody may top up their own by hand.
 export async function enrolSelf(name: string, own: Membership | null | undefined, scope: string, offices: SetupFacts['offices']): Promise<void> {
   const isEmpty = !own || Number(own.balance) + Number(own.credit) === 0
-  await put('/admin/agency/members/{name}', { path: { name }, body: { status: 'active', scope: own?.scope ?? scope, credit: isEmpty ? '100' : undefined } })
+  await put('/admin/agency/members/{name}', { path: { name }, body: { status: 'active', scope: own?.scope ?? scope, credit: isEmpty ? trialCredit : undefined } })
   for (const { office } of offices) await put('/admin/agency/offices/{id}/users/{name}', { path: { id: office, name }, body: {} })
 }

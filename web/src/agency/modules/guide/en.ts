@@ -12,7 +12,7 @@ export default {
   useOwnAccount: 'Use my own account',
   steps: {
     office: { title: 'Register an office', text: 'Terminals and PNRs belong to an office.', action: 'Add an office' },
-    user: { title: 'Add a user', text: 'Users submit tasks to the offices that they are granted. To try it first, use your own account: it gets a credit limit of ¥100.', action: 'Add a user' },
+    user: { title: 'Add a user', text: 'Users submit tasks to the offices that they are granted. To try it first, use your own account: it gets a credit limit of {credit}.', action: 'Add a user' },
     price: { title: 'Set a price', text: 'Tasks are free until you set one. If you charge nothing, skip this step and the next.', action: 'Add a price' },
     funds: { title: 'Top up the user', text: 'The fee is held when a task is submitted, and charged when it is done.', action: 'Top up' },
     terminal: { title: 'Add a terminal', text: 'Each PC that carries out tasks is a terminal, known by its office and PID.', action: 'Add a terminal' },

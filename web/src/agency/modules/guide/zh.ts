@@ -10,7 +10,7 @@ export default {
   useOwnAccount: '使用我自己的账号',
   steps: {
     office: { title: '登记 Office', text: '终端和 PNR 都属于某个 Office。', action: '添加 Office' },
-    user: { title: '开通用户', text: '用户获得 Office 授权后才能提交任务。也可以先用自己的账号试一试，系统会给它 100 元信用额度。', action: '添加用户' },
+    user: { title: '开通用户', text: '用户获得 Office 授权后才能提交任务。也可以先用自己的账号试一试，系统会给它 {credit} 的信用额度。', action: '添加用户' },
     price: { title: '设置价格', text: '设置价格之前，任务一律免费。不收费的话，可以跳过这一步和下一步。', action: '添加价格' },
     funds: { title: '为用户充值', text: '提交任务时冻结费用，完成后从余额扣除。', action: '充值' },
     terminal: { title: '添加终端', text: '每台执行任务的电脑是一个终端，用 Office 号加 PID 标识。', action: '添加终端' },

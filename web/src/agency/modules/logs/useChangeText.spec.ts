@@ -1,8 +1,11 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { i18n } from '@/i18n'
+import { ledger } from '../../shared/ledgerMoney'
 import { useChangeText } from './useChangeText'
 import logs from './zh'
+
+ledger.currency = 'CNY'
 
 it.each([
   ['price 3: user anna, charged always -> on_success, fee 0.7700 from 0', '价格规则 3 · 用户 anna · 计费 总是收费 → 成功时收费 · 服务费 ¥0.77'],

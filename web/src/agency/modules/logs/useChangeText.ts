@@ -1,5 +1,5 @@
 import { useI18n } from 'vue-i18n'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import zh from './zh'
 
 const wordsMax = 4
@@ -12,10 +12,10 @@ export function useChangeText(): (summary: string) => string {
   const term = (key: string): string | undefined => (Object.hasOwn(zh.terms, key) ? t(`a.logs.terms.${key}`) : undefined)
   const known = (key: string): string | undefined => (/^[\w.]+$/.test(key) && te(key) ? t(key) : undefined)
   const code = (word: string): string => known(`a.ui.types.${word}`) ?? term(word) ?? word
-  const tierText = (_: string, fee: string, n: string): string => (n === '0' ? yuan(fee) : t('a.logs.tier', { fee: yuan(fee), n }))
+  const tierText = (_: string, fee: string, n: string): string => (n === '0' ? ledgerAmount(fee) : t('a.logs.tier', { fee: ledgerAmount(fee), n }))
 
   function clauseText(clause: string): string {
-    const words = clause.replace(/(\d+\.\d{4}) from (\d+)/g, tierText).replace(/^(fare|refund) (\d+\.\d{4})$/, (_, field: string, amount: string) => `${field} ${yuan(amount)}`).replace('for good', 'for_good').replace(' -> ', ' → ').split(' ')
+    const words = clause.replace(/(\d+\.\d{4}) from (\d+)/g, tierText).replace(/^(fare|refund) (\d+\.\d{4})$/, (_, field: string, amount: string) => `${field} ${ledgerAmount(amount)}`).replace('for good', 'for_good').replace(' -> ', ' → ').split(' ')
     for (let count = Math.min(wordsMax, words.length); count > 0; count--) {
       const key = words.slice(0, count).join('_')
       const label = term(key) ?? known(`a.settings.items.${key}.label`)

@@ -10,9 +10,10 @@ import FormField from '@/console/ui/FormField.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import BranchSelect from '../../shared/BranchSelect.vue'
+import { inLedgerCurrency } from '../../shared/ledgerMoney'
 import { useMembership } from '../../shared/membership'
 import { taskTypes, type TaskType } from '../../shared/tasks'
-import { typedYuan } from '../billing/amounts'
+import { typedAmount } from '../billing/amounts'
 import { useDays } from '../billing/useDays'
 import UserField from '../billing/UserField.vue'
 import { savePrice, type PriceFields, type PriceRule } from './api'
@@ -65,7 +66,7 @@ function appliesToSelf(user: string, part: string): boolean {
 const form = useForm(initial, {
   validate: ({ charged, fee, tiers, user, scope: part, office, from, until }) => ({
     user: appliesToSelf(user, part) && t('a.prices.form.notOwn'),
-    fee: charged !== 'free' && !typedYuan(fee) && t('c.ui.invalidAmount', { example: '0.50' }),
+    fee: charged !== 'free' && !typedAmount(fee) && t('c.ui.invalidAmount', { example: '0.50' }),
     tiers: charged !== 'free' && !tiersFrom('0', tiers) && t('a.prices.form.tiersInvalid'),
     office: !/^([A-Z]{3}\d{3})?$/.test(officeOf(office)) && t('a.prices.form.officeInvalid'),
     until: from !== '' && until !== '' && until <= from && t('a.prices.form.untilInvalid'),
@@ -91,10 +92,10 @@ watch(() => form.errors, (errors) => (showsLimits.value ||= (['user', 'scope', '
       <UiSelect v-model="form.values.charged" :label="t('a.prices.charged')" :options="chargingOptions" />
     </div>
     <template v-if="form.values.charged !== 'free'">
-      <FormField v-model="form.values.fee" :label="t('a.prices.form.fee')" :hint="t('a.prices.form.feeHint')" :error="form.errors.fee" inputmode="decimal" autocomplete="off" />
+      <FormField v-model="form.values.fee" :label="t('a.prices.form.fee', inLedgerCurrency())" :hint="t('a.prices.form.feeHint')" :error="form.errors.fee" inputmode="decimal" autocomplete="off" />
       <div v-for="(tier, index) in form.values.tiers" :key="index" role="group" :aria-label="`${t('a.prices.tiers')} ${index + 1}`" class="grid grid-cols-[1fr_1fr_auto] items-end gap-2">
         <FormField v-model="tier.after" :label="t('a.prices.form.after')" inputmode="numeric" autocomplete="off" />
-        <FormField v-model="tier.fee" :label="t('a.prices.form.tierFee')" inputmode="decimal" autocomplete="off" />
+        <FormField v-model="tier.fee" :label="t('a.prices.form.tierFee', inLedgerCurrency())" inputmode="decimal" autocomplete="off" />
         <UiButton variant="quiet" class="px-2!" @click="form.values.tiers.splice(index, 1)">{{ t('c.ui.delete') }}</UiButton>
       </div>
       <p v-if="form.errors.tiers" role="alert" class="text-sm text-danger">{{ form.errors.tiers }}</p>

@@ -26,11 +26,11 @@ export default {
   expired: 'Expired',
   scheduled: 'Not yet valid',
   form: {
-    fee: 'Fee per task (CNY)',
+    fee: 'Fee per task ({currency})',
     feeHint: 'Up to four decimals. Fares are charged separately.',
     addTier: 'Add volume tier',
     after: 'Monthly tasks over',
-    tierFee: 'Fee (CNY)',
+    tierFee: 'Fee ({currency})',
     tiersInvalid: 'Each tier needs a fee and a number of tasks higher than the one before',
     limits: 'Limit to a user, an office or a period',
     scope: 'Users’ branch',

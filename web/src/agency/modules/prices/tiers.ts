@@ -1,5 +1,5 @@
 import { parseAmount } from '@/console/ui/amountText'
-import { typedYuan } from '../billing/amounts'
+import { typedAmount } from '../billing/amounts'
 import type { PriceRule } from './api'
 
 export interface TypedTier {
@@ -11,7 +11,7 @@ export interface TypedTier {
 export function tiersFrom(fee: string, further: TypedTier[]): PriceRule['tiers'] | undefined {
   const tiers: PriceRule['tiers'] = []
   for (const typed of [{ after: '0', fee }, ...further]) {
-    const [from, amount] = [parseAmount(typed.after, 0), typedYuan(typed.fee)]
+    const [from, amount] = [parseAmount(typed.after, 0), typedAmount(typed.fee)]
     if (from === undefined || amount === undefined || from <= (tiers.at(-1)?.from ?? -1)) return undefined
     tiers.push({ from, fee: amount })
   }

@@ -24,11 +24,11 @@ export default {
   expired: '已失效',
   scheduled: '未生效',
   form: {
-    fee: '每个任务的服务费（元）',
+    fee: '每个任务的服务费（{currency}）',
     feeHint: '最多四位小数，票款另计',
     addTier: '添加阶梯价',
     after: '当月满（单）',
-    tierFee: '之后单价（元）',
+    tierFee: '之后单价（{currency}）',
     tiersInvalid: '每一档都要填写单数和单价，且单数须逐档递增',
     limits: '限定用户、Office 或有效期',
     scope: '用户所属分部',

@@ -9,7 +9,7 @@ import ChartView from '@/console/ui/ChartView.vue'
 import type { Column } from '@/console/ui/column'
 import DataTable from '@/console/ui/DataTable.vue'
 import StatTile from '@/console/ui/StatTile.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { measures, type Measure, type ReportKind } from './reportKinds'
 import { isPeriod, type Grouping, type ReportRow } from './reportRows'
 
@@ -32,7 +32,7 @@ function duration(seconds: number): string {
   return t(`a.reports.${unit}`, { count: format.number(Math.round((seconds / length) * 10) / 10) })
 }
 function textOf(name: Measure, value: number | undefined): string {
-  return value === undefined ? '–' : { count: format.number, yuan, share: format.percent, seconds: duration }[measures[name].unit](value)
+  return value === undefined ? '–' : { count: format.number, money: ledgerAmount, share: format.percent, seconds: duration }[measures[name].unit](value)
 }
 const titleOf = (name: Measure): string => t(`a.reports.measures.${name}`)
 const height = (row: ReportRow): number => kind.bars.reduce((sum, name) => sum + (measures[name].of(row) ?? 0), 0)

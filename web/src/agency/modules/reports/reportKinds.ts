@@ -1,6 +1,6 @@
 import type { Grouping, ReportRow } from './reportRows'
 
-type Unit = 'count' | 'yuan' | 'share' | 'seconds'
+type Unit = 'count' | 'money' | 'share' | 'seconds'
 const ratio = (part: number, whole: number): number | undefined => (whole > 0 ? part / whole : undefined)
 const measure = (unit: Unit, of: (row: ReportRow) => number | undefined) => ({ unit, of })
 
@@ -18,12 +18,12 @@ export const measures = {
   wait: measure('seconds', (row) => ratio(row.waitedMs / 1000, row.begun)),
   run: measure('seconds', (row) => ratio(row.workedMs / 1000, row.begun)),
   busy: measure('seconds', (row) => row.workedMs / 1000),
-  fee: measure('yuan', (row) => row.fee / 10_000),
-  fare: measure('yuan', (row) => row.fare / 10_000),
-  feeRefunds: measure('yuan', (row) => row.feeRefunds / 10_000),
-  fareRefunds: measure('yuan', (row) => row.fareRefunds / 10_000),
-  netFee: measure('yuan', (row) => (row.fee - row.feeRefunds) / 10_000),
-  netFare: measure('yuan', (row) => (row.fare - row.fareRefunds) / 10_000),
+  fee: measure('money', (row) => row.fee / 10_000),
+  fare: measure('money', (row) => row.fare / 10_000),
+  feeRefunds: measure('money', (row) => row.feeRefunds / 10_000),
+  fareRefunds: measure('money', (row) => row.fareRefunds / 10_000),
+  netFee: measure('money', (row) => (row.fee - row.feeRefunds) / 10_000),
+  netFare: measure('money', (row) => (row.fare - row.fareRefunds) / 10_000),
 }
 export type Measure = keyof typeof measures
 

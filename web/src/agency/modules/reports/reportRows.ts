@@ -8,7 +8,7 @@ export type Grouping = Period | 'type' | 'terminal' | 'office' | 'user' | 'sourc
 export const isPeriod = (by: Grouping): by is Period => (periods as readonly string[]).includes(by)
 
 const zeros = { tasks: 0, DONE: 0, FAILED: 0, EXPIRED: 0, CANCELLED: 0, attempts: 0, tickets: 0, fee: 0, fare: 0, feeRefunds: 0, fareRefunds: 0, begun: 0, waitedMs: 0, workedMs: 0 }
-// The sums of one period, user, terminal and so on. Money is in 0.0001 CNY, so that it adds up exactly.
+// The sums of one period, user, terminal and so on. Money is in units of 0.0001, so that it adds up exactly.
 export type ReportRow = typeof zeros & { key: string }
 type Sum = Statistics['rows'][number] | NonNullable<Statistics['refunds']>[number]
 

@@ -7,6 +7,7 @@ import { useFormat } from '@/console/composables/useFormat'
 import { useAccessStore } from '@/stores/access'
 import UiProblem from '@/ui/UiProblem.vue'
 import { everywhere, settingsApi, type Setting } from './api'
+import { isCurrency } from './typedValue'
 import { useSettingText } from './useSettingText'
 
 const { setting, scope } = defineProps<{ setting: Setting; scope: string }>()
@@ -28,7 +29,7 @@ const { run: reset, problem } = useAsyncAction(async () => {
   <div v-if="setting.from !== null" class="text-sm text-muted">
     <template v-if="setting.from === scope">
       <span v-if="setting.at" class="me-2">{{ $t('a.settings.changedBy', { name: setting.by || '—', time: format.dateTime(setting.at) }) }}</span>
-      <button v-if="access.may('clearAgencySetting')" type="button" class="link min-h-6" @click="reset()">
+      <button v-if="access.may('clearAgencySetting') && !isCurrency(setting)" type="button" class="link min-h-6" @click="reset()">
         {{ $t(scope === everywhere ? 'a.settings.reset' : 'a.settings.inherit') }}<span class="sr-only">: {{ text.label(setting) }}</span>
       </button>
     </template>

@@ -19,9 +19,14 @@ export default {
   inherited: 'Inherited from {scope}',
   inheritedGlobal: 'Inherited from the global settings',
   changedBy: 'Changed by {name}, {time}',
+  restate: {
+    heading: 'Change the currency from {from} to {to}?',
+    text: 'Nothing is converted: a balance of {from} 100 becomes {to} 100, and so do prices, credit limits and past entries.',
+    action: 'Change to {to}',
+  },
   on: 'On',
   off: 'Off',
-  units: { s: 's', ms: 'ms', h: 'h', yuan: 'CNY' },
+  units: { s: 's', ms: 'ms', h: 'h' },
   choices: { round_robin: 'Round robin', least_tasks: 'Fewest tasks', load_balance: 'Load balancing' },
   groups: { tasks: 'Tasks', leases: 'Execution and verification', terminals: 'Terminals', signing: 'API security', money: 'Balances', members: 'Users' },
   items: {
@@ -48,6 +53,7 @@ export default {
       old_secret_hours: { label: 'Grace period of a replaced secret', help: 'How long the old secret still works after a new one is generated.' },
     },
     money: {
+      currency: { label: 'Currency', help: 'Of all balances, prices and fares. It must be that of the tickets, and is taken from the timetable when money first moves.' },
       low_balance: { label: 'Low balance warning', help: 'Users are notified when their balance falls below this amount.' },
       bill_all_fares: { label: 'Charge flights without a fare limit', help: 'Such tickets wait for an administrator to charge their fare. Turn it off if your users pay the airline themselves.' },
     },

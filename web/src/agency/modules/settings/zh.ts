@@ -17,9 +17,10 @@ export default {
   inherited: '沿用 {scope} 的设置',
   inheritedGlobal: '沿用全局设置',
   changedBy: '{name} 于 {time} 修改',
+  restate: { heading: '把币种从 {from} 改为 {to}？', text: '不做任何换算：100 {from} 的余额将变成 100 {to}，价格、信用额度和历史记录也一样。', action: '改为 {to}' },
   on: '开启',
   off: '关闭',
-  units: { s: '秒', ms: '毫秒', h: '小时', yuan: '元' },
+  units: { s: '秒', ms: '毫秒', h: '小时' },
   choices: { round_robin: '轮询', least_tasks: '最少任务优先', load_balance: '负载均衡' },
   groups: { tasks: '任务', leases: '执行与核实', terminals: '终端', signing: '接口安全', money: '余额', members: '用户' },
   items: {
@@ -46,6 +47,7 @@ export default {
       old_secret_hours: { label: '旧密钥宽限期', help: '更换密钥后，旧密钥在这段时间内仍然有效。' },
     },
     money: {
+      currency: { label: '币种', help: '余额、价格和票款都用这个币种，须与车票的币种一致。首次有资金变动时取时刻表的币种。' },
       low_balance: { label: '余额提醒线', help: '余额低于此金额时通知用户。' },
       bill_all_fares: { label: '无票款上限的机票也收取票款', help: '这类出票转人工核定票款。如果用户自行与航司结算，请关闭。' },
     },

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import PageSection from '@/console/ui/PageSection.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import type { TaskDetail } from './api'
 import { useTaskFormat } from './useTaskFormat'
 
@@ -27,7 +27,7 @@ function kindOf({ from, to }: Entry): string {
           {{ t(`a.tasks.entries.${kindOf(entry)}`) }}
           <span class="block text-sm text-muted">{{ format.moment(entry.at) }} · #{{ entry.id }}</span>
         </span>
-        <span class="font-medium">{{ yuan(entry.amount) }}</span>
+        <span class="font-medium">{{ ledgerAmount(entry.amount) }}</span>
       </li>
     </ul>
   </PageSection>

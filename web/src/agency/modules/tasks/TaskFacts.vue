@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import DetailList from '@/console/ui/DetailList.vue'
 import PageSection from '@/console/ui/PageSection.vue'
 import { useAccessStore } from '@/stores/access'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import type { TaskDetail } from './api'
 import { useTaskFormat } from './useTaskFormat'
 
@@ -13,7 +13,7 @@ const { task, isStaff } = defineProps<{ task: TaskDetail; isStaff: boolean }>()
 const { t } = useI18n()
 const access = useAccessStore()
 const format = useTaskFormat()
-const ifAny = (amount: string): string => (Number(amount) > 0 ? yuan(amount) : '')
+const ifAny = (amount: string): string => (Number(amount) > 0 ? ledgerAmount(amount) : '')
 
 const items = computed(() => [
   { label: t('a.ui.user'), value: isStaff ? task.user || t('a.tasks.deletedUser') : '' },
@@ -23,7 +23,7 @@ const items = computed(() => [
   { id: 'terminal', label: t('a.ui.terminal'), value: task.terminal_name },
   { label: t('a.tasks.source'), value: t(`a.ui.sources.${task.source}`) },
   { label: t('a.tasks.priority'), value: t(`a.tasks.priorities.${task.priority}`) },
-  { label: t(task.ended_at ? 'a.tasks.fee' : 'a.tasks.feeHeld'), value: task.parts ? '' : yuan(task.ended_at ? task.fee_paid : task.fee) },
+  { label: t(task.ended_at ? 'a.tasks.fee' : 'a.tasks.feeHeld'), value: task.parts ? '' : ledgerAmount(task.ended_at ? task.fee_paid : task.fee) },
   { label: t(task.ended_at ? 'a.tasks.farePaid' : 'a.tasks.fareHeld'), value: ifAny(task.ended_at ? task.fare_paid : task.fare_most) },
   { label: t('a.tasks.ticketCount'), value: task.tickets || '' },
   { label: t('a.tasks.submitted'), value: format.moment(task.created_at) },

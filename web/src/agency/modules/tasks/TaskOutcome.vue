@@ -6,7 +6,7 @@ import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { getWholeResult, type TaskDetail } from './api'
 import { isFareInReview } from './fareReview'
 import { isEmpty } from './resultShape'
@@ -22,7 +22,7 @@ const { run: save, pending, problem } = useAsyncAction(async () => saveFile(awai
   <PageSection :heading="$t('a.tasks.result.heading')">
     <div class="space-y-3" aria-live="polite">
       <UiNotice v-if="isFareInReview(task)" tone="warn">
-        {{ task.fare_reported ? $t(`a.tasks.settle.${Number(task.fare_most) > 0 ? 'fareAbove' : 'fareWithoutLimit'}`, { fare: yuan(task.fare_reported), most: yuan(task.fare_most) }) : $t('a.tasks.settle.fareMissing') }}
+        {{ task.fare_reported ? $t(`a.tasks.settle.${Number(task.fare_most) > 0 ? 'fareAbove' : 'fareWithoutLimit'}`, { fare: ledgerAmount(task.fare_reported), most: ledgerAmount(task.fare_most) }) : $t('a.tasks.settle.fareMissing') }}
       </UiNotice>
       <UiNotice v-else-if="task.state === 'MANUAL' || task.state === 'UNCERTAIN'" tone="warn">{{ $t(`a.tasks.standing.${task.state}`) }}</UiNotice>
       <p v-else-if="task.state !== 'DONE' && !(task.state === 'FAILED' && task.error)" class="text-muted">{{ $t(`a.tasks.standing.${task.state}`) }}</p>

@@ -2,12 +2,15 @@ import { mount, type VueWrapper } from '@vue/test-utils'
 import { createPinia } from 'pinia'
 import { expect, it } from 'vitest'
 import { i18n } from '@/i18n'
+import { ledger } from '../../shared/ledgerMoney'
 import ui from '../../i18n/zh'
 import type { TaskType } from '../../shared/tasks'
 import entry from '../entry/zh'
 import type { TaskDetail } from './api'
 import TaskResult from './TaskResult.vue'
 import tasks from './zh'
+
+ledger.currency = 'CNY'
 
 function show(type: TaskType, result: unknown, params: object = {}): VueWrapper {
   i18n.global.mergeLocaleMessage(i18n.global.locale.value, { a: { ui, entry, tasks } })
@@ -43,6 +46,16 @@ it.each<[unknown]>([
   [[{ passenger: '张三', tktNo: '999-1234567890' }]],
 ])('shows ticket %# as one card', (result) => {
   expect(textsOf(show('issue_ticket', result), 'li')).toEqual(['客票张三999-1234567890'])
+})
+
+it('tells a cancelled train from a sold-out one, and shows delays, fares and extras', () => {
+  const fare = { product: 'trade', name: '代理价', name_en: 'Trade', price: '160.00', free: 2, refundable: false, changeable: true }
+  const soldOut = [{ letter: 'O', free: 0, fare: '200.00', fares: [] }]
+  const late = { status: 'delayed', delay_minutes: 20, expected_departs_at: '2027-01-05T08:20:00+08:00', extras: [{ code: 'bike', name: '自行车', name_en: 'Bicycle', price: '30.00' }] }
+  const lines = [{ train: 'G1', status: 'on_time', classes: soldOut }, { train: 'G3', status: 'cancelled', classes: soldOut }, { train: 'G5', ...late, classes: [{ letter: 'O', free: 2, fare: '200.00', fares: [fare] }] }]
+  const [first, second, third] = textsOf(show('query_av', { lines }, { maxFare: '200' }), 'tbody tr')
+  expect([first, second]).toEqual(['G1二等座售罄¥200.00', 'G3已停运'])
+  expect(third).toBe('G5晚点20min附加服务Bicycle¥30.00二等座余2¥160.00Trade不可退')
 })
 
 it('does not guess whose a ticket is', () => {

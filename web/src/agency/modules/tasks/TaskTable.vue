@@ -9,7 +9,7 @@ import StatusTag from '@/console/ui/StatusTag.vue'
 import { useAccessStore } from '@/stores/access'
 import TaskStateTag from '../../shared/TaskStateTag.vue'
 import { isFinished, type Task } from '../../shared/tasks'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import { useTaskFormat } from './useTaskFormat'
 
 const { isStaff } = defineProps<{ label: string; list: List<Task, object, unknown>; isStaff: boolean; emptyHeading?: string; emptyText?: string }>()
@@ -29,7 +29,7 @@ const columns = computed(() => {
     isStaff && { id: 'user', header: t('a.ui.user'), text: (row) => row.user || t('a.tasks.deletedUser'), secondary: true },
     { id: 'terminal', header: t('a.ui.terminal'), secondary: true },
     { id: 'source', header: t('a.tasks.source'), text: (row) => t(`a.ui.sources.${row.source}`), secondary: true },
-    { id: 'fee', header: t('a.tasks.fee'), text: (row) => (isFinished(row.state) ? yuan(row.fee_paid) : ''), numeric: true, secondary: true },
+    { id: 'fee', header: t('a.tasks.fee'), text: (row) => (isFinished(row.state) ? ledgerAmount(row.fee_paid) : ''), numeric: true, secondary: true },
     { id: 'took', header: t('a.tasks.took'), text: (row) => format.between(row.created_at, row.ended_at), numeric: true, secondary: true },
     { id: 'created_at', header: t('a.tasks.submitted'), text: (row) => format.moment(row.created_at), numeric: true, secondary: true },
   ]

@@ -16,7 +16,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import { useBranches } from '../../shared/branches'
 import { useLive } from '../../shared/live'
 import { useMembership } from '../../shared/membership'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import FundsDialog from '../billing/FundsDialog.vue'
 import UserRoles from '../roles/UserRoles.vue'
 import { labelOf } from '../terminals/terminalText'
@@ -60,7 +60,7 @@ const details = (user: MemberDetail) => [
   { label: t('a.users.since'), value: format.dateTime(user.since) },
   { label: t('a.users.lastSignIn'), value: user.last_sign_in_at ? format.dateTime(user.last_sign_in_at) : t('a.users.never') },
   { label: t('a.users.lastAddress'), value: user.last_sign_in_address },
-  { label: t('a.users.lowBalance'), value: yuan(user.low_balance) },
+  { label: t('a.users.lowBalance'), value: ledgerAmount(user.low_balance) },
   { label: t('a.users.share'), value: user.share },
 ]
 
@@ -87,9 +87,9 @@ async function saved(): Promise<void> {
     <AsyncContent v-slot="{ data }" :of="member">
       <UiNotice v-if="!data.within_reach && !isSelf && access.may('setMemberStatus')">{{ t('a.users.beyondReach') }}</UiNotice>
       <div class="grid grid-cols-2 gap-3 lg:grid-cols-4">
-        <StatTile :label="t('a.users.balance')" :value="yuan(data.balance)" :tone="Number(data.balance) < 0 ? 'danger' : undefined" :to="access.may('listMemberFunds') ? `/billing?user=${data.user}` : undefined" />
-        <StatTile :label="t('a.users.held')" :value="yuan(data.held)" />
-        <StatTile :label="t('a.users.credit')" :value="yuan(data.credit)" />
+        <StatTile :label="t('a.users.balance')" :value="ledgerAmount(data.balance)" :tone="Number(data.balance) < 0 ? 'danger' : undefined" :to="access.may('listMemberFunds') ? `/billing?user=${data.user}` : undefined" />
+        <StatTile :label="t('a.users.held')" :value="ledgerAmount(data.held)" />
+        <StatTile :label="t('a.users.credit')" :value="ledgerAmount(data.credit)" />
         <StatTile v-if="keys.data" :label="t('a.users.keys')" :value="keys.data.length" :to="`/api-keys?user=${data.user}`" />
       </div>
       <div class="grid gap-4 lg:grid-cols-2">

@@ -17,7 +17,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useBranches } from '../../shared/branches'
 import { useLive } from '../../shared/live'
-import { yuan } from '../../shared/yuan'
+import { ledgerAmount } from '../../shared/ledgerMoney'
 import AddUserDialog from './AddUserDialog.vue'
 import { listMembers, type Member } from './api'
 import LinkDialog from './LinkDialog.vue'
@@ -51,7 +51,7 @@ const columns = computed<Column<Member>[]>(() => [
   { id: 'scope', header: t('a.users.scope'), text: ({ scope }) => branches.nameOf(scope), secondary: true },
   { id: 'offices', header: t('a.ui.office'), text: ({ offices }) => offices.slice(0, 2).join(', ') + (offices.length > 2 ? ` +${offices.length - 2}` : ''), secondary: true },
   { id: 'status', header: t('a.ui.status') },
-  { id: 'balance', header: t('a.users.balance'), text: ({ balance }) => yuan(balance), numeric: true },
+  { id: 'balance', header: t('a.users.balance'), text: ({ balance }) => ledgerAmount(balance), numeric: true },
   { id: 'last', header: t('a.users.lastSignIn'), text: ({ last_sign_in_at: at }) => (at ? format.dateTime(at) : t('a.users.never')), secondary: true },
 ])
 const optionsOf = (group: string, values: string[]) => [{ value: '', text: t('c.ui.all') }, ...values.map((value) => ({ value, text: t(`a.users.${group}.${value}`) }))]
