@@ -26,7 +26,8 @@ std::vector<leg_facts> ticketed_legs(passenger_ref const& who, order_view const&
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
     if ((order.refunded >> i & 1U) == 0 && !order.routes[i].status.cancelled &&
         is_same_person(who, order.tickets.at(i))) {
-      out.push_back(order.routes[i].current());
+      // The route keeps the id that the departure had when it was sold.
+      out.emplace_back(order.routes[i].current()).departure = order.tickets[i].departure;
     }
   }
   return out;
@@ -42,7 +43,7 @@ std::vector<leg_facts> waitlisted_legs(passenger_ref const& who, order_view cons
   }
   for (auto const& wish : order.waits_for->wishes) {
     if (wish.leg) {
-      out.push_back(*wish.leg);
+      out.emplace_back(*wish.leg).departure = wish.departure;
     }
   }
   return out;

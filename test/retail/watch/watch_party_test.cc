@@ -75,6 +75,14 @@ TEST_F(watched_party, leaves_out_who_has_a_ticket_and_joins_their_train) {
   EXPECT_EQ(order_of(1).tickets.at(0).departure.service, service_id{1}) << "though G1 leaves first";
 }
 
+TEST_F(watched_party, knows_a_ticket_whose_train_has_got_another_id) {
+  hold_for_the_first();
+  auto orders = orders_of(account_id{1});
+  orders.at(0).routes.at(0).sold.departure.service = service_id{77};
+  auto const options = options_of(world.schedule, sales->seats(), world.limits, pair(), time.now());
+  EXPECT_EQ(party_by({.wish = pair()}, options, orders).at(0).has, pending);
+}
+
 TEST_F(watched_party, does_not_count_a_ticket_for_a_part_of_the_way) {
   listed.push_back(buy_seat(1, 1, 0, 1, "01A"));
   add(1, pair());
