@@ -28,7 +28,7 @@ const { run: reset, problem } = useAsyncAction(async () => {
 <template>
   <div v-if="setting.from !== null" class="text-sm text-muted">
     <template v-if="setting.from === scope">
-      <span v-if="setting.at" class="me-2">{{ $t('a.settings.changedBy', { name: setting.by || '—', time: format.dateTime(setting.at) }) }}</span>
+      <span v-if="setting.at && (setting.by || !isCurrency(setting))" class="me-2">{{ $t('a.settings.changedBy', { name: setting.by || '—', time: format.dateTime(setting.at) }) }}</span>
       <button v-if="access.may('clearAgencySetting') && !isCurrency(setting)" type="button" class="link min-h-6" @click="reset()">
         {{ $t(scope === everywhere ? 'a.settings.reset' : 'a.settings.inherit') }}<span class="sr-only">: {{ text.label(setting) }}</span>
       </button>
