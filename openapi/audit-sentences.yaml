@@ -339,6 +339,9 @@ routine:
   listAnyOrders: {en: "{view/viewed} the order list", zh: "查看订单列表"}
   listCustomers: {en: "{view/viewed} the customer list", zh: "查看客户列表"}
   getCustomer: {en: "{view/viewed} the customer {path.0:account}", zh: "查看客户 {path.0:account}"}
+  getOwnReseller: {en: "{view/viewed} their reseller's account", zh: "查看本代售点的账户"}
+  listOwnResellerSales: {en: "{view/viewed} their sales as a reseller", zh: "查看本代售点的销售"}
+  getOwnStatement: {en: "{view/viewed} their statement", zh: "查看本代售点的对账单"}
   listOwnShifts: {en: "{view/viewed} their own shifts", zh: "查看自己的当班记录"}
   listShifts: {en: "{view/viewed} everybody’s shifts", zh: "查看所有人的当班记录"}
   getShift: {en: "{view/viewed} shift {path.0}", zh: "查看当班记录 {path.0}"}

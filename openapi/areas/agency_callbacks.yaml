@@ -14,6 +14,11 @@ operations:
         required: false
         description: Only those that match.
         schema: {type: string, enum: [waiting, delivered, given_up, stopped]}
+      - name: about
+        in: query
+        required: false
+        description: Which callbacks to list; by default those of tasks.
+        schema: {type: string, enum: [tasks, disruptions]}
       - {name: before, in: query, required: false, description: The `next` of the page before., schema: {type: string}}
       - name: limit
         in: query
@@ -137,7 +142,9 @@ schemas:
     type: object
     required: [task_id, url, state, attempts, created_at, next_at, user, last_status]
     properties:
-      task_id: {type: string}
+      task_id: {type: string, description: "Identifies the callback. That of a disruption names no task."}
+      disruption_id: {type: string}
+      reference: {type: string, description: The PNR or booking reference of that disruption.}
       user: {type: string}
       url: {type: string}
       last_status: {type: [integer, "null"], description: "Of the newest attempt; 0: there was no answer."}

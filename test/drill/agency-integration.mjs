@@ -197,7 +197,7 @@ export async function drill(check) {
     await server.stop()
     await server.start()
     const [{ body: keys }, { body: preferences }] = [await world.as.li('GET', 'agency/keys'), await world.as.li('GET', 'agency/notice-preferences')]
-    check('the default address and the preferences survive a restart', keys.keys[0].callback_url === key.callback_url && preferences.kinds.at(-1).email)
+    check('the default address and the preferences survive a restart', keys.keys[0].callback_url === key.callback_url && preferences.kinds.find(({ kind }) => kind === 'announcement').email)
   } finally {
     agency.close()
     await server.stop()

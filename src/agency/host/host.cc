@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "agency/host/core.h"
+#include "agency/host/notice_queues.h"
 #include "agency/host/pages.h"
+#include "agency/host/pnr_retention.h"
 #include "agency/host/reading.h"
 #include "agency/host/rides.h"
 #include "agency/host/verbs.h"
@@ -29,7 +31,6 @@ constexpr auto kSessionsPerUserMax = std::ptrdiff_t{32};
 constexpr auto kCommandsMax = std::size_t{32};  // in one text
 constexpr auto kTerminalMax = std::size_t{32};
 constexpr auto kKeyMax = std::size_t{128};
-constexpr auto kKeptDays = 30;  // after the journey
 constexpr auto kNamesPurpose = "names of bookings and tickets";
 
 bool is_terminal(std::string_view text) {
@@ -265,7 +266,9 @@ void sessions::tidy() {
     last = some.front().number;
     std::ranges::for_each(some, [&](pnr const& each) { impl_->look_for(each); });
   }
-  impl_->records.forget_travelled(version->schedule().today(now) + -kKeptDays);
+  if (auto* const orders = impl_->with.past()) {
+    delete_travelled_pnrs(impl_->records, *orders, version->schedule(), now);
+  }
   auto const lock = std::lock_guard{impl_->mutex};
   impl_->make_room();
 }
@@ -280,6 +283,25 @@ std::optional<pnr_origin> sessions::origin_of(agency::locator code) const {
   auto const number = impl_->names.pnr_in(code.text());
   auto const found = number ? impl_->records.find(*number) : std::nullopt;
   return found ? std::optional{host::origin_of(*found, impl_->names)} : std::nullopt;
+}
+
+std::vector<pnr_party> sessions::pnrs_of(order_id booking) const {
+  auto out = std::vector<pnr_party>{};
+  for (auto const& each : impl_->records.of_order(booking)) {
+    auto& party = out.emplace_back(pnr_party{host::origin_of(each, impl_->names), {}});
+    for (auto const& one : each.text.people) party.passengers.push_back(one.id);
+  }
+  return out;
+}
+
+void sessions::queue_notices(order_store& orders, account_id account) {
+  host::queue_notices(orders, impl_->records, impl_->queues, account);
+}
+
+void sessions::queue_refund_news(order_id booking, instant at, std::string const& why) {
+  for (auto const& each : impl_->records.of_order(booking)) {
+    impl_->queues.add(each.office, {.queue = "RE", .pnr = each.number, .at = at, .why = why});
+  }
 }
 
 void sessions::backup_to(std::filesystem::path const& folder) const {

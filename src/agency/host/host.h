@@ -85,6 +85,12 @@ struct pnr_origin {
   std::vector<agency::office_no> authorised{};
 };
 
+// A PNR, and which of its booking's passengers it holds.
+struct pnr_party {
+  pnr_origin origin;
+  std::vector<passenger_id> passengers;
+};
+
 struct parts {
   std::filesystem::path data_folder;
   live_catalog const& catalog;
@@ -134,6 +140,12 @@ class sessions {
   void forget(account_id);
   // Nothing for a code that is no PNR of this host. Blocks.
   std::optional<pnr_origin> origin_of(agency::locator) const;
+  // Several after a split. Blocks, as do the next two.
+  std::vector<pnr_party> pnrs_of(order_id booking) const;
+  // Puts the PNRs of the account's new notices into their offices' queues, once for each notice.
+  void queue_notices(order_store&, account_id);
+  // Puts the booking's PNRs into the queue RE, unless they are there with this time and reason.
+  void queue_refund_news(order_id booking, instant, std::string const& why);
 
   void backup_to(std::filesystem::path const& folder) const;
 

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +24,12 @@ struct queued_pnr {
   std::string why;
 };
 
+struct queued_notice {
+  std::int64_t notice = 0;  // its number in the order store
+  agency::office_no office;
+  queued_pnr item;
+};
+
 // Offices' queues: PNRs that somebody is to look at. As pnr_records.
 class queue_records {
  public:
@@ -30,7 +37,7 @@ class queue_records {
 
   // The same thing once only. The oldest go when there are more than kQueueMax.
   void add(agency::office_no, queued_pnr const&);
-  static constexpr auto kQueueMax = std::size_t{1'000};
+  static constexpr auto kQueueMax = std::size_t{5'000};
   void remove(agency::office_no, std::int64_t number);
   // The first of the queue after `number`.
   std::optional<queued_pnr> next(agency::office_no, std::string_view queue, std::int64_t number);
@@ -38,9 +45,15 @@ class queue_records {
 
   // Up to which of an account's notices its offices heard of them.
   std::int64_t heard(account_id);
-  void hear(account_id, std::int64_t notice);
+  // Adds the items of notices that were not heard of yet, and moves that mark, in one transaction.
+  void hear(account_id, std::int64_t last_notice, std::span<queued_notice const>);
 
  private:
+  // With the mutex held.
+  void insert(agency::office_no, queued_pnr const&);
+  void trim(agency::office_no);
+  std::int64_t last_heard(account_id);
+
   host_file& file_;
 };
 

@@ -1,17 +1,13 @@
 #include <algorithm>
-#include <array>
-#include <limits>
-#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "agency/host/commands.h"
+#include "agency/host/notice_queues.h"
 #include "agency/host/pnr_lines.h"
 #include "agency/host/reading.h"
 #include "agency/host/words.h"
-#include "platform/base/enum_table.h"
-#include "sales/read_model/order_store.h"
 
 // GQ is for what one office sends to another. The others fill themselves: with what happened to
 // bookings without anybody's doing, as the core tells it to who bought them.
@@ -19,69 +15,11 @@
 namespace chepiao::host {
 namespace {
 
-struct queue_of_notice {
-  notice_kind kind;
-  std::string_view queue;
-  std::string_view why;
-};
-
-constexpr auto kNoticeQueues = std::to_array<queue_of_notice>({
-    {notice_kind::moved, "SC", "MOVED TO ANOTHER TRAIN"},
-    {notice_kind::refunded, "SC", "TRAIN CANCELLED, REFUNDED"},
-    {notice_kind::hold_ended, "SC", "TRAIN CANCELLED, SEATS RELEASED"},
-    {notice_kind::waitlist_granted, "KK", "WAITLIST CONFIRMED"},
-    {notice_kind::waitlist_ended, "TC", "WAITLIST ENDED WITHOUT SEATS"},
-    {notice_kind::reseated, "SC", "OTHER SEATS"},
-    {notice_kind::waived, "RE", "REFUNDED BY STAFF"},
-    {notice_kind::schedule_changed, "SC", "SCHEDULE CHANGED"},
-    {notice_kind::delayed, "SC", "TRAIN DELAYED"},
-    {notice_kind::platform_changed, "SC", "PLATFORM CHANGED"},
-    {notice_kind::connection_missed, "SC", "CONNECTION MISSED"},
-    {notice_kind::not_running, "SC", "TRAIN OR STOP CANCELLED"},
-    {notice_kind::running_again, "SC", "TRAIN RUNNING AGAIN"},
-});
-static_assert(covers_enum(kNoticeQueues, &queue_of_notice::kind));
-
-constexpr auto kNoticesAtOnce = std::size_t{100};
-
-void put_notice(turn const& t, notice const& told) {
-  auto const& row = enum_entry(kNoticeQueues, told.kind);
-  auto const is_early = told.kind == notice_kind::delayed && told.delay < seconds{0};
-  for (auto const& each : t.records.of_order(told.order)) {
-    t.queues.add(each.office, {.number = 0,
-                               .queue = std::string{row.queue},
-                               .pnr = each.number,
-                               .at = told.at,
-                               .why = is_early ? "TRAIN LEAVES EARLY" : std::string{row.why}});
-  }
-}
-
-// Those that came since somebody of the office looked last. The account's notices are numbered.
+// The disruption feed does the same a moment later; a command must not show less than has happened.
 asked<void> take_in_notices(turn const& t) {
   auto* const past = t.with.past();
   if (past == nullptr) return no(why_not::busy);
-  auto const account = t.office->account;
-  auto const heard = t.queues.heard(account);
-  auto fresh = std::vector<notice>{};
-  for (auto before = std::numeric_limits<std::int64_t>::max();;) {
-    auto const some = past->notices_of(account, before, kNoticesAtOnce);
-    for (auto const& each : some) {
-      if (each.number > heard) {
-        fresh.push_back(each);
-      }
-    }
-    if (some.size() < kNoticesAtOnce || some.back().number <= heard ||
-        fresh.size() >= queue_records::kQueueMax) {
-      break;
-    }
-    before = some.back().number;
-  }
-  for (auto const& each : fresh | std::views::reverse) {
-    put_notice(t, each);
-  }
-  if (!fresh.empty()) {
-    t.queues.hear(account, fresh.front().number);
-  }
+  queue_notices(*past, t.records, t.queues, t.office->account);
   return {};
 }
 
@@ -143,6 +81,7 @@ answer count_queues(turn const& t, std::string_view) {
 answer begin_queue(turn const& t, std::string_view argument) {
   if (t.work().is_changed()) return no(why_not::finish_first);
   if (argument.empty() || argument.size() > 4) return no(why_not::format);
+  if (auto done = take_in_notices(t); !done) return std::unexpected{done.error()};
   t.area().queue = argument;
   return open_item(t, next_item(t, argument, 0));
 }

@@ -25,6 +25,14 @@ constexpr auto kEmailsPerRun = std::size_t{100};
 constexpr auto kEmailInterval = std::chrono::minutes{5};  // for one user and kind
 constexpr auto kEmailStaleAfter = std::chrono::days{1};
 
+std::string page_of_email(bureau::pending_email const& due, notice_text const& words) {
+  if (due.newest.kind == bureau::notice_kind::disruption) {
+    return due.notices == 1 ? "disruptions?reference=" + words.reference : "disruptions";
+  }
+  auto const is_of_one_task = due.notices == 1 && due.newest.task != task_id{};
+  return is_of_one_task ? "tasks/" + api::cloud::text_of(due.newest.task) : "notifications";
+}
+
 // Nothing if there is nobody to write to, or nothing to say any more.
 std::optional<outbound::letter> email_for(api::agency_cloud& all,
                                           bureau::pending_email const& due,
@@ -39,9 +47,7 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
     return std::nullopt;
   }
   auto const is_chinese = profile->speaks == outbound::language::zh;
-  auto const is_of_one_task = due.notices == 1 && due.newest.task != task_id{};
-  auto const page =
-      is_of_one_task ? "tasks/" + api::cloud::text_of(due.newest.task) : "notifications";
+  auto const page = page_of_email(due, *words);
   auto out = outbound::letter{.to = profile->email,
                               .in = is_chinese ? language::zh : language::en,
                               .kind = outbound::letter_kind::agency_notice,

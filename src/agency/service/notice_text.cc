@@ -10,9 +10,13 @@
 
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/numbers.h"
 #include "agency/tasks/alert_batch.h"
 #include "agency/tasks/announcement_store.h"
+#include "agency/tasks/disruption_store.h"
+#include "agency/tasks/top_up_records.h"
+#include "platform/text/amount_text.h"
 
 namespace chepiao::agency {
 namespace {
@@ -24,7 +28,7 @@ struct notice_template {
   std::string_view text_en;
 };
 
-// In the order of notice_kind. {0} is what the notice is about.
+// In the order of notice_kind. {0} is what the notice is about, and {1} the currency.
 constexpr auto kNoticeTemplates = std::to_array<notice_template>({
     {"任务 {0} 已完成", "定时任务已执行完毕，可以查看结果。", "Task {0} is done",
      "The scheduled task has finished, and its result is ready."},
@@ -33,8 +37,8 @@ constexpr auto kNoticeTemplates = std::to_array<notice_template>({
     {"任务 {0} 结果待核实", "终端未回报结果，系统正在核实。请勿重复提交。",
      "Task {0} is being verified",
      "The terminal reported no result. Do not submit the task again."},
-    {"余额不足", "可用余额仅剩 {0} 元，请及时充值。", "Low balance",
-     "Your available balance is CNY {0}. Top up to keep submitting tasks."},
+    {"余额不足", "可用余额仅剩 {0} {1}，请及时充值。", "Low balance",
+     "Your available balance is {1} {0}. Top up to keep submitting tasks."},
     {"回调地址已停用", "{0} 持续无法接收回调。修复后请在回调中心重新启用。",
      "Callback address disabled",
      "{0} does not accept callbacks. Fix it, then enable it on the Callbacks page."},
@@ -70,17 +74,15 @@ constexpr auto kAlertTemplates = std::to_array<notice_template>({
      "Approve or reject the application on the Users page."},
 });
 constexpr auto kFirstAlert = std::to_underlying(bureau::notice_kind::alert_terminal_offline);
-static_assert(kFirstAlert + kAlertTemplates.size() == bureau::kNoticeKinds);
+static_assert(kFirstAlert + kAlertTemplates.size() ==
+              std::to_underlying(bureau::notice_kind::disruption));
 
-// "12.50", or "12.5025" if the fraction of a fen counts.
-std::string balance_text(std::string_view fine_units_text) {
+// "12.50", or "12.5025" if the fraction of a minor unit counts.
+std::string balance_text(std::string_view fine_units_text, currency money) {
   auto units = std::int64_t{0};
   std::from_chars(fine_units_text.data(), fine_units_text.data() + fine_units_text.size(), units);
-  auto out = offices::to_text(fine_units{units});
-  if (out.ends_with("00")) {
-    out.resize(out.size() - 2);
-  }
-  return out;
+  auto const whole = bureau::minor_units_of(fine_units{units}, money);
+  return whole ? amount_text(*whole, money) : offices::to_text(fine_units{units});
 }
 
 std::string terminal_label(api::agency_cloud& all, terminal_id id) {
@@ -95,7 +97,7 @@ std::string topic_of(api::agency_cloud& all, bureau::notice const& what) {
   using enum bureau::notice_kind;
   switch (what.kind) {
     case low_balance:
-      return balance_text(what.subject);
+      return balance_text(what.subject, ledger_currency(all));
     case terminal_offline:
       return terminal_label(all, what.terminal);
     case office_ending:
@@ -121,10 +123,19 @@ notice_text describe_alert(api::agency_cloud& all, bureau::notice const& what) {
           filled(words.title_en, "(deleted user)"), filled(words.text_en, {})};
 }
 
+std::optional<notice_text> describe_disruption(api::agency_cloud& all, bureau::notice const& what) {
+  auto const id = api::cloud::number_in(what.subject);
+  auto const row = id ? all.tasks.disruptions().find(*id) : std::nullopt;
+  if (!row) return std::nullopt;
+  return notice_text{row->title_zh,  row->text_zh, row->title_en,     row->text_en,
+                     row->reference, row->is_pnr,  row->is_superseded};
+}
+
 }  // namespace
 
 std::optional<notice_text> describe_notice(api::agency_cloud& all, bureau::notice const& what) {
   if (bureau::is_alert(what.kind)) return describe_alert(all, what);
+  if (what.kind == bureau::notice_kind::disruption) return describe_disruption(all, what);
   if (what.kind == bureau::notice_kind::announcement) {
     auto const id = api::cloud::number_in(what.subject);
     auto const found = id ? all.tasks.announcements().find(*id) : std::nullopt;
@@ -135,11 +146,13 @@ std::optional<notice_text> describe_notice(api::agency_cloud& all, bureau::notic
   }
   auto const& words = kNoticeTemplates.at(std::to_underlying(what.kind));
   auto const topic = topic_of(all, what);
-  auto const with_topic = [&](std::string_view text) {
-    return fmt::format(fmt::runtime(text), topic);
+  auto const code = std::string{ledger_currency(all).text()};
+  auto const unit_zh = code == "CNY" ? "元" : code;
+  auto const with_topic = [&](std::string_view text, std::string const& unit) {
+    return fmt::format(fmt::runtime(text), topic, unit);
   };
-  return notice_text{with_topic(words.title_zh), with_topic(words.text_zh),
-                     with_topic(words.title_en), with_topic(words.text_en)};
+  return notice_text{with_topic(words.title_zh, unit_zh), with_topic(words.text_zh, unit_zh),
+                     with_topic(words.title_en, code), with_topic(words.text_en, code)};
 }
 
 }  // namespace chepiao::agency

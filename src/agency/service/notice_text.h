@@ -17,9 +17,14 @@ struct notice_text {
   std::string text_zh;
   std::string title_en;
   std::string text_en;
+  // Of a disruption, as in disruption_row.
+  std::string reference{};
+  bool is_pnr = false;
+  bool is_superseded = false;
 };
 
-// Nothing for an announcement that has been withdrawn. May read the disk.
+// Nothing for an announcement that has been withdrawn, or a disruption that has expired. May read
+// the disk.
 std::optional<notice_text> describe_notice(api::agency_cloud&, bureau::notice const&);
 
 }  // namespace chepiao::agency

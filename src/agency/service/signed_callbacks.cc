@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/task_names.h"
+#include "agency/service/disruption_message.h"
 #include "agency/service/numbers.h"
 #include "agency/service/outcome.h"
 #include "agency/service/task_words.h"
@@ -16,6 +17,7 @@ namespace chepiao::api::cloud {
 namespace {
 
 std::string callback_text(bureau::callback_note const& note) {
+  if (note.disruption) return boost::json::serialize(agency::disruption_body(*note.disruption));
   auto const& task = note.task;
   // Part of a long one says nothing: whoever wants it asks for all of it.
   auto const result = note.is_whole ? result_in(note.result) : boost::json::value{};

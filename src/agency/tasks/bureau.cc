@@ -7,6 +7,7 @@
 #include "agency/tasks/announcement_store.h"
 #include "agency/tasks/book_fold.h"
 #include "agency/tasks/callback_sender.h"
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/handing.h"
 #include "agency/tasks/inbox_feed.h"
 #include "agency/tasks/notice_preferences.h"
@@ -73,6 +74,7 @@ struct task_bureau::impl {
   notice_desk notices;
   notice_preferences preferences{writing, room};
   announcement_store announcements{writing, room, inboxes, given.seal};
+  disruption_store disruptions{writing, sender, room};
   terminal_log terminal_events{room};
   schedule_desk schedules;
   statistics_desk statistics;
@@ -208,6 +210,10 @@ notice_preferences& task_bureau::preferences() {
 
 announcement_store& task_bureau::announcements() {
   return impl_->announcements;
+}
+
+disruption_store& task_bureau::disruptions() {
+  return impl_->disruptions;
 }
 
 terminal_log const& task_bureau::terminal_events() const {

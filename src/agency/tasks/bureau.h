@@ -41,6 +41,7 @@ class caller;
 namespace chepiao::bureau {
 
 class announcement_store;
+class disruption_store;
 class notice_preferences;
 class pnr_claims;
 class terminal_log;
@@ -124,6 +125,7 @@ class task_bureau {
   notice_desk& notices();
   notice_preferences& preferences();
   announcement_store& announcements();
+  disruption_store& disruptions();
   terminal_log const& terminal_events() const;
   schedule_desk& schedules();
   statistics_desk const& statistics() const;

@@ -1,5 +1,6 @@
 #include "agency/tasks/callback_desk.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "agency/tasks/callback_sender.h"
@@ -54,6 +55,11 @@ page<callback_row> callback_desk::list(callback_filter const& wanted, page_place
   auto only = where{};
   only.among("user", wanted.users);
   only.equal("state", wanted.state);
+  if (wanted.is_of_disruption == true) only.add("task > ?", kDisruptionCallbacksFrom);
+  // With two upper bounds the index might be entered at the wrong one.
+  if (wanted.is_of_disruption == false) {
+    at.before = std::min(at.before > 0 ? at.before : UINT64_MAX, kDisruptionCallbacksFrom);
+  }
   auto const select = fmt::format("{}{}", kEveryCallback, index_clause(wanted));
   return room_.with([&](auto& db) {
     return page_of<callback_row>(db, select, only, "task", at, callback_in,

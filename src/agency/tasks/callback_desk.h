@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "agency/tasks/disruption_row.h"
 #include "agency/tasks/page.h"
 #include "agency/tasks/task_row.h"
 #include "agency/tasks/told.h"
@@ -19,7 +20,7 @@ class callback_sender;
 class reading_room;
 class writer;
 
-// What an endpoint is told when a task has ended.
+// What an endpoint is told when a task has ended, or of a disruption.
 struct callback_note {
   std::string id{};  // "cb-17", the same for every attempt
   std::string url{};
@@ -28,6 +29,7 @@ struct callback_note {
   std::string result{};  // the beginning of it, at most kInlineMax bytes
   bool is_whole = true;  // that is all of it; false also when it was damaged
   std::string error{};
+  std::optional<disruption_row> disruption{};  // then there is no task
 };
 
 // Writes and signs the request; made anew for every attempt. Runs on the writer's thread: must not
@@ -75,6 +77,7 @@ struct endpoint_row {
 struct callback_filter {
   std::vector<account_id> users{};
   std::optional<callback_state> state{};
+  std::optional<bool> is_of_disruption{};
 };
 
 // Callbacks and what became of them. Any thread; what returns a value reads the disk.

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/task_papers.h"
 #include "platform/db/values.h"
 #include "platform/runtime/backoff.h"
@@ -165,6 +166,11 @@ callback_note callback_sender::note_of(letter const& what) {
   auto out = callback_note{.id = fmt::format("cb-{}", std::to_underlying(what.task)),
                            .url = what.url,
                            .credential = what.credential};
+  if (auto const disruption = disruption_of_callback(what.task)) {
+    out.id = fmt::format("dis-{}", *disruption);
+    out.disruption = find_disruption(db, *disruption);
+    return out;
+  }
   out.task = find_task(db, what.task).value_or(task_row{});
   auto const all = papers{db, given_.seal};
   if (auto const lease = lease_of_result(db, all, what.task)) {

@@ -18,6 +18,8 @@ inbox::inbox(sql::connection& db)
           "AND terminal = ? AND (subject = ? OR kind = 3)")},  // the amount left may differ
       take_unread_{db.prepare(
           "DELETE FROM notices WHERE user = ? AND is_read = 0 AND kind = ? RETURNING events")},
+      count_unread_{db.prepare("SELECT CAST(coalesce(sum(events), 0) AS INTEGER) FROM notices "
+                               "WHERE user = ? AND is_read = 0 AND kind = ?")},
       add_{db.prepare("INSERT INTO notices (user, kind, task, terminal, subject, at, events) "
                       "VALUES (?, ?, ?, ?, ?, ?, ?)")},
       trim_{db.prepare(
@@ -26,14 +28,17 @@ inbox::inbox(sql::connection& db)
   static_assert(static_cast<int>(notice_kind::low_balance) == 3);
 }
 
-void inbox::add(account_id user, notice const& what) {
-  auto wanted = notice_channels{};
-  {
-    auto const cleared = reset_after{preference_};
-    if (fill(preference_, user, what.kind).step()) {
-      read_row(preference_, wanted.on_page, wanted.by_email);
-    }
+notice_channels inbox::channels_of(account_id user, notice_kind kind) {
+  auto out = notice_channels{};
+  auto const cleared = reset_after{preference_};
+  if (fill(preference_, user, kind).step()) {
+    read_row(preference_, out.on_page, out.by_email);
   }
+  return out;
+}
+
+void inbox::add(account_id user, notice const& what) {
+  auto const wanted = channels_of(user, what.kind);
   if (wanted.by_email) {
     queue_email(user, what);
   }
@@ -42,6 +47,24 @@ void inbox::add(account_id user, notice const& what) {
   }
   fill(replace_, user, what.kind, what.task, what.terminal, what.subject).run();
   insert(user, what);
+}
+
+void inbox::add_or_merge(account_id user, std::span<notice const> all, std::uint64_t most) {
+  auto summary = all.back();
+  summary.count = all.size();
+  auto unread = summary.count;
+  {
+    auto const cleared = reset_after{count_unread_};
+    fill(count_unread_, user, summary.kind).step();
+    unread += value_at<std::uint64_t>(count_unread_, 0);
+  }
+  if (unread <= most) {
+    for (auto const& each : all) add(user, each);
+    return;
+  }
+  auto const wanted = channels_of(user, summary.kind);
+  if (wanted.by_email) queue_email(user, summary);
+  if (wanted.on_page) merge(user, summary);
 }
 
 void inbox::merge(account_id user, notice what) {

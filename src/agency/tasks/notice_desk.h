@@ -37,11 +37,12 @@ enum class notice_kind : std::uint8_t {
   alert_task_done,
   alert_low_balance,
   alert_application,
+  disruption,  // no alert; the subject is its id in the disruption_store
 };
 constexpr auto kNoticeKinds = kEnumCount<notice_kind>;
 
 constexpr bool is_alert(notice_kind kind) {
-  return kind >= notice_kind::alert_terminal_offline;
+  return kind >= notice_kind::alert_terminal_offline && kind <= notice_kind::alert_application;
 }
 
 struct notice {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "agency/tasks/books_migration.h"
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/notice_tables.h"
 #include "agency/tasks/pnr_claims.h"
 #include "agency/tasks/screenshot_requests.h"
@@ -130,7 +131,7 @@ CREATE INDEX schedules_of ON schedules (user, id);
 CREATE INDEX schedules_due ON schedules (next_at) WHERE next_at IS NOT NULL;
 )sql";
 
-// Amounts are fen. States: 0 open, 1 paid, 2 closed.
+// Amounts are minor units. States: 0 open, 1 paid, 2 closed.
 constexpr auto kTopUpTables = R"sql(
 CREATE TABLE top_ups (
   id          TEXT    PRIMARY KEY,
@@ -146,6 +147,9 @@ CREATE INDEX top_ups_open ON top_ups (user, created_at) WHERE state = 0;
 CREATE INDEX top_ups_closed ON top_ups (created_at) WHERE state = 2;
 CREATE INDEX top_ups_paid ON top_ups (paid_at) WHERE paid_at IS NOT NULL;
 )sql";
+
+constexpr auto kTopUpCurrencies =
+    "ALTER TABLE top_ups ADD COLUMN currency TEXT NOT NULL DEFAULT 'CNY';";
 
 constexpr auto kSearchKeyTable = R"sql(
 CREATE TABLE search_keys (
@@ -357,10 +361,12 @@ store_definition tasks_store() {
                          {4, kScreenshotRequestTable},
                          {5, kPnrAssignmentTable},
                          {6, kSearchKeyTable},
-                         {7, kAlertTables}},
+                         {7, kAlertTables},
+                         {8, kTopUpCurrencies},
+                         {9, kDisruptionTables}},
           .upgrade = [](std::filesystem::path const& folder,
                         key_ring const&) { open_bureau(folder / tasks_store().name, false); },
-          .additive_migrations = {{4, 7}, {5, 7}},
+          .additive_migrations = {{4, 9}, {5, 9}, {7, 9}, {8, 9}},
           .key = [](key_ring const& keys) { return hmac_sha256(keys.agency, bytes_of("papers")); },
           .encrypted = {{"papers", "sealed", "'papers.' || kind || '.' || lease || '.' || start",
                          "task", "task", "rowid"},
@@ -372,7 +378,7 @@ store_definition tasks_store() {
           .expiring = {"attempts", "entries", "filings", "packed_sums", "task_remarks", "tasks",
                        "terminal_pnrs", "timeline", "top_ups", "user_hours"},
           .exempt = {{"deleted after 180 days",
-                      {"callback_attempts", "callbacks", "papers", "search_keys",
+                      {"callback_attempts", "callbacks", "disruptions", "papers", "search_keys",
                        "terminal_events"}},
                      {"deleted after an age of their own",
                       {"announcements", "pnr_assignments", "uploads"}},
@@ -381,7 +387,8 @@ store_definition tasks_store() {
                      {"the daily balances account for expired entries", {"days"}},
                      {"a limited number for each user",
                       {"balances", "endpoints", "low_marks", "notice_emails", "notice_preferences",
-                       "notices", "schedules", "watchers", "alerted_applicants"}},
+                       "notices", "schedules", "watchers", "alerted_applicants",
+                       "disruption_subscriptions"}},
                      {"one row for each terminal", {"screenshot_requests", "terminals"}},
                      {"moved to packed_sums when there are many", {"recent_sums"}},
                      {"a fixed set of positions", {"marks"}}}};

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/papers.h"
 #include "platform/db/values.h"
 
@@ -50,6 +51,7 @@ void shredder::look(instant now) {
 void shredder::shred(instant now) {
   auto& db = writer_.db();
   drop_uploads(db, now - kUploadKept);
+  if (expire_disruptions(db, now - kept_)) next_ = now + kSoon;
   // Ids rise with time: only those that go are looked at.
   run_once(db,
            "DELETE FROM terminal_events WHERE id < "

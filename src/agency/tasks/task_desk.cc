@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/expired_rows.h"
 #include "agency/tasks/fare_records.h"
 #include "agency/tasks/list_limits.h"
@@ -52,6 +53,7 @@ void erase_tasks(sql::connection& db,
 }
 
 void erase_person(sql::connection& db, account_id user) {
+  erase_disruptions(db, user);
   for (auto const* table :
        {"schedules", "notices", "endpoints", "watchers", "low_marks", "funds_remarks",
         "notice_preferences", "notice_emails", "announcements", "alerted_applicants"}) {
@@ -105,11 +107,16 @@ namespace {
 result<void> check_staff_refund(writer& w,
                                 agency::settle_task const& word,
                                 agency::fine_units refund) {
-  auto const fare = find_refundable_fare(w, word.task);
-  if (!fare || refund > fare->amount || word.says != agency::settle_task::verdict::was_done) {
+  auto left = agency::fine_units{};
+  auto is_own = false;
+  for (auto const& fare : find_refundable_fares(w, word.task)) {
+    left = left + fare.amount;
+    is_own = is_own || fare.payer == word.staff;
+  }
+  if (refund > left || word.says != agency::settle_task::verdict::was_done) {
     return refuse(refusal_code::invalid_field, "refund");
   }
-  return fare->payer == word.staff ? refuse(refusal_code::not_allowed, "refund") : result<void>{};
+  return is_own ? refuse(refusal_code::not_allowed, "refund") : result<void>{};
 }
 
 }  // namespace

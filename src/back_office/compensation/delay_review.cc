@@ -147,6 +147,12 @@ bool delay_review::is_paid_unasked(late_journey const& journey) const {
   });
 }
 
+// False if it has to be tried again.
+bool delay_review::notify_agency(assessed_booking const& booking, minor_units earned) const {
+  return !mail_.notify_agency || booking.due() == minor_units{} ||
+         is_final(mail_.notify_agency(booking, earned), "notifying the agency of", booking.id());
+}
+
 // False if something has to be tried again. A crash before the claims are recorded repeats their
 // emails.
 bool delay_review::settle(std::vector<assessed_booking> bookings) {
@@ -172,6 +178,10 @@ bool delay_review::settle(std::vector<assessed_booking> bookings) {
   for (auto i = std::size_t{0}; i < bookings.size(); ++i) {
     is_done = is_final(payments[i], "paying", claims[i].booking) && is_done;
     if (claims[i].earned <= with.records.earned_by(claims[i].booking)) continue;
+    if (!notify_agency(bookings[i], claims[i].earned)) {
+      is_done = false;
+      continue;
+    }
     auto const to =
         bookings[i].due() > minor_units{} ? mail_.recipient_of(bookings[i].owner()) : std::nullopt;
     (to ? emailed : news).push_back(claims[i]);

@@ -29,6 +29,8 @@ class delay_review {
     std::function<std::optional<recipient>(account_id)> recipient_of;
     // Blocks until they are durable, and gives a result for each.
     std::function<std::vector<result<void>>(std::vector<outbound::letter>)> send;
+    // Tells the agency that sold it, if any did, what is due. A repeat must do nothing.
+    std::function<result<void>(assessed_booking const&, minor_units earned)> notify_agency = {};
   };
 
   delay_review(claim_service& claims, mail_port mail) : claims_{claims}, mail_{std::move(mail)} {}
@@ -48,6 +50,7 @@ class delay_review {
   // When it has to be looked at again, if nothing changes.
   instant review(departure_id, std::stop_token const&);
   bool is_paid_unasked(late_journey const&) const;
+  bool notify_agency(assessed_booking const&, minor_units earned) const;
   bool settle(std::vector<assessed_booking>);
 
   claim_service& claims_;

@@ -215,6 +215,15 @@ CREATE TABLE recalls (
 DROP INDEX archived_by_expiry;
 )sql";
 
+constexpr auto kCompensations = R"sql(
+CREATE TABLE compensations (
+  number        INTEGER PRIMARY KEY,
+  at            INTEGER NOT NULL,
+  order_id      BLOB    NOT NULL,
+  amount        INTEGER NOT NULL
+) STRICT;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
@@ -228,7 +237,8 @@ std::vector<migration> order_migrations() {
           {10, kArchivedPayments},
           {11, kFundingInOrders},
           {12, kRecalls},
-          {13, kDelaysInOrders}};
+          {13, kDelaysInOrders},
+          {14, kCompensations}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/list_limits.h"
 #include "contract/agency_admin_activity.h"
 #include "contract/agency_callbacks.h"
@@ -25,7 +26,11 @@ constexpr auto kCallbackStates =
 
 contract::AgencyCallbackSummary callback_json(request_context const& c,
                                               bureau::callback_row const& row) {
+  auto const id = bureau::disruption_of_callback(row.task);
+  auto const disruption = id ? c.agencies->tasks.disruptions().find(*id) : std::nullopt;
   return {.task_id = text_of(row.task),
+          .disruption_id = id ? optional_text{std::to_string(*id)} : optional_text{},
+          .reference = disruption ? optional_text{disruption->reference} : optional_text{},
           .user = member_name(c, row.user),
           .url = row.url,
           .last_status = row.last_status,
@@ -51,6 +56,7 @@ result<contract::AgencyCallbacks> list_callbacks(
   auto const query = TRY(input);
   filter.state =
       TRY(parsed_if(query.state, enum_parser<bureau::callback_state>(kCallbackStates), "state"));
+  filter.is_of_disruption = query.about == "disruptions";
   auto const place = TRY(page_at(query.before, query.limit));
   auto const found = c.agencies->tasks.callbacks().list(filter, place);
   return contract::AgencyCallbacks{.callbacks = rows_json(c, found.rows, callback_json),

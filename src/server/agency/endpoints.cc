@@ -11,6 +11,7 @@ void add_endpoints(endpoint_table& table) {
   add_callback_trial_endpoints(table);
   add_change_stream_endpoints(table);
   add_dashboard_endpoints(table);
+  add_disruption_endpoints(table);
   add_funds_endpoints(table);
   add_host_command_endpoints(table);
   add_member_endpoints(table);

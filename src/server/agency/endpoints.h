@@ -20,6 +20,7 @@ void add_callback_endpoints(endpoint_table&);
 void add_callback_trial_endpoints(endpoint_table&);
 void add_change_stream_endpoints(endpoint_table&);
 void add_dashboard_endpoints(endpoint_table&);
+void add_disruption_endpoints(endpoint_table&);
 void add_funds_endpoints(endpoint_table&);
 void add_host_command_endpoints(endpoint_table&);
 void add_member_endpoints(endpoint_table&);

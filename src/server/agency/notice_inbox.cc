@@ -30,7 +30,7 @@ constexpr auto kNoticeKindNames = std::to_array<std::string_view>(
     {"task_done", "task_failed", "task_uncertain", "low_balance", "endpoint_disabled",
      "terminal_offline", "schedule_refused", "task_manual", "office_ending", "announcement",
      "alert_terminal_offline", "alert_task_failed", "alert_task_uncertain", "alert_task_done",
-     "alert_low_balance", "alert_application"});
+     "alert_low_balance", "alert_application", "disruption"});
 
 result<contract::AgencyNotices> list_inbox(request_context const& c,
                                            contract::ListTaskNoticesQuery const& query) {
@@ -42,20 +42,24 @@ result<contract::AgencyNotices> list_inbox(request_context const& c,
   for (auto const& each : found.rows) {
     auto const words = agency::describe_notice(*c.agencies, each);
     if (!words) continue;
+    auto const is_disruption = each.kind == bureau::notice_kind::disruption;
+    auto const& subject = is_disruption ? words->reference : each.subject;
     out.notices.push_back({.notice_id = std::to_string(each.id),
                            .kind = enum_entry(kNoticeKindNames, each.kind),
                            .task_id = id_json(each.task),
                            .terminal_id = id_json(each.terminal),
                            .subject = bureau::is_alert(each.kind)
                                           ? member_name(c, bureau::alert_user(each))
-                                          : each.subject,
+                                          : subject,
                            .title_zh = words->title_zh,
                            .title_en = words->title_en,
                            .text_zh = words->text_zh,
                            .text_en = words->text_en,
                            .at = time_json(c, each.at),
                            .read = each.is_read,
-                           .count = each.count});
+                           .count = each.count,
+                           .pnr = words->is_pnr ? optional_text{subject} : optional_text{},
+                           .superseded = contract::only_if(is_disruption, words->is_superseded)});
   }
   return out;
 }

@@ -1,11 +1,15 @@
 #include "server/wiring/compensation_module.h"
 
+#include <algorithm>
 #include <exception>
+#include <functional>
 #include <utility>
 
+#include "agency/service/disruption_feed.h"
 #include "notify/outbox/outbox.h"
 #include "notify/outbox/post_together.h"
 #include "platform/base/failure.h"
+#include "server/wiring/agency_module.h"
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/notify_module.h"
 #include "server/wiring/sales_modules.h"
@@ -13,16 +17,32 @@
 namespace chepiao::app {
 namespace {
 
-compensation::delay_review::mail_port mail_port_of(notify_module& notify) {
+result<void> notify_selling_agency(agency_module const& agencies,
+                                   compensation::assessed_booking const& booking,
+                                   minor_units earned) {
+  auto const journey =
+      std::ranges::find_if(booking.late, [](auto const& each) { return each.due > minor_units{}; });
+  if (agencies.state() == nullptr || journey == booking.late.end()) return {};
+  return agency::announce_compensation(*agencies.state(),
+                                       {.order = journey->legs.back().tickets.front().order,
+                                        .arrived = journey->arrival.actual.at,
+                                        .due = booking.due(),
+                                        .earned = earned});
+}
+
+compensation::delay_review::mail_port mail_port_of(notify_module& notify,
+                                                   agency_module const& agencies) {
   auto const recipient_of = [&notify](account_id buyer) -> std::optional<recipient> {
     for (auto& each : notify.recipients(buyer, outbound::letter_kind::compensation_due)) {
       if (outbound::mail_address_in(each.address)) return std::move(each);
     }
     return std::nullopt;
   };
-  return {recipient_of, [&notify](std::vector<outbound::letter> emails) {
+  return {recipient_of,
+          [&notify](std::vector<outbound::letter> emails) {
             return outbound::post_together(*notify.mail(), std::move(emails));
-          }};
+          },
+          std::bind_front(notify_selling_agency, std::cref(agencies))};
 }
 
 }  // namespace
@@ -32,7 +52,8 @@ compensation_module::compensation_module(module_environment const& env,
                                          read_model_module& read_model,
                                          back_office_module& back_office,
                                          identity const& accounts,
-                                         notify_module& notify)
+                                         notify_module& notify,
+                                         agency_module const& agencies)
     : records{back_office.records},
       claims{{.copies = {sales, read_model.projection, *read_model.orders},
               .reporting = back_office.reporting.index,
@@ -41,7 +62,7 @@ compensation_module::compensation_module(module_environment const& env,
               .catalog = env.catalog,
               .time = env.time,
               .random = env.random}},
-      review{claims, mail_port_of(notify)},
+      review{claims, mail_port_of(notify, agencies)},
       env_{env} {}
 
 void compensation_module::start() {

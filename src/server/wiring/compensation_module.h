@@ -8,6 +8,7 @@
 
 namespace chepiao::app {
 
+class agency_module;
 class back_office_module;
 class notify_module;
 class read_model_module;
@@ -20,7 +21,8 @@ class compensation_module final : public server_module {
                       read_model_module&,
                       back_office_module&,
                       identity const&,
-                      notify_module&);
+                      notify_module&,
+                      agency_module const&);
   void start() override;
   void stop() override;
 

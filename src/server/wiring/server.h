@@ -123,8 +123,8 @@ class server {
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,
                           notify.mail(), agencies,         sales.writer, read_model};
-  compensation_module compensations{env,         sales.writer,     read_model,
-                                    back_office, accounts.service, notify};
+  compensation_module compensations{env,    sales.writer, read_model, back_office, accounts.service,
+                                    notify, agencies};
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;

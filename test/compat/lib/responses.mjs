@@ -19,8 +19,10 @@ const growing = [
   [/^permissions$/, /\.(permissions|effective)$/],
   [/^admin\/roles$/, /\.(roles|permissions)$/],
   [/^admin\/jobs$/, /^\.jobs$/],
+  [/^(agency\/me|admin\/agency\/members(\/[^/]+)?)$/, /\.operations$/],
+  [/^agency\/price-list$/, /\.prices$/],
   [/^admin\/(agency|catalog)\/settings$/, /^\.settings$/],
-  [/^me\/notification-channels$/, /^\.kinds$/],
+  [/^(me\/notification-channels|agency\/notice-preferences)$/, /^\.kinds$/],
   [/^admin\/reports\/sales\?/, /^\.columns$/],
 ]
 

@@ -1,0 +1,167 @@
+#include "agency/service/disruption.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "platform/base/enum_table.h"
+
+namespace chepiao::agency {
+namespace {
+
+static_assert(kEnumCount<notice_kind> == std::to_underlying(disruption_kind::compensation_due));
+
+struct party_ticket {
+  held_ticket const* held = nullptr;
+  ticket_route const* route = nullptr;
+  bool is_gone = false;
+  bool is_changed = false;
+};
+
+std::vector<party_ticket> party_tickets(stored_order const& order,
+                                        std::span<passenger_id const> only) {
+  auto out = std::vector<party_ticket>{};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if (!only.empty() && std::ranges::count(only, order.tickets[i].passenger) == 0) continue;
+    out.push_back({.held = &order.tickets[i],
+                   .route = &order.routes.at(i),
+                   .is_gone = (order.refunded >> i & 1U) != 0,
+                   .is_changed = (order.changed >> i & 1U) != 0});
+  }
+  return out;
+}
+
+// Whether the event can have been about this ticket at all.
+bool may_concern(disruption_kind kind, party_ticket const& ticket) {
+  switch (kind) {
+    case disruption_kind::moved:
+      return ticket.is_changed;
+    case disruption_kind::refunded:
+    case disruption_kind::refunded_by_staff:
+      return ticket.is_gone && !ticket.is_changed;
+    default:
+      return !ticket.is_gone;
+  }
+}
+
+// A notice names no ticket, but the tickets that it was about usually show it.
+bool shows_sign_of(disruption_kind kind, party_ticket const& ticket) {
+  auto const& status = ticket.route->status;
+  switch (kind) {
+    case disruption_kind::moved:
+    case disruption_kind::refunded:
+    case disruption_kind::hold_ended:
+    case disruption_kind::not_running:
+      return status.cancelled || ticket.held->place == ticket_place::none;
+    case disruption_kind::schedule_changed:
+      return ticket.route->changed.has_value();
+    case disruption_kind::delayed:
+    case disruption_kind::compensation_due:
+    case disruption_kind::compensation_paid:
+      return status.departure_shift() != seconds{0} || status.arrival_delay != seconds{0};
+    case disruption_kind::platform_changed:
+      return !status.departure_platform.empty() || !status.arrival_platform.empty();
+    default:
+      return false;
+  }
+}
+
+void add_party_leg(std::vector<party_leg>& legs, party_ticket const& ticket) {
+  auto const& runs = ticket.route->current();
+  auto leg = std::ranges::find_if(
+      legs, [&](party_leg const& each) { return each.route.current() == runs; });
+  if (leg == legs.end()) {
+    auto const later = std::ranges::find_if(
+        legs, [&](party_leg const& each) { return each.route.current().from.at > runs.from.at; });
+    leg = legs.insert(later, party_leg{*ticket.route, {}});
+  }
+  if (ticket.held->place == ticket_place::seat && !ticket.held->label.empty()) {
+    leg->seats.push_back(fmt::format("{}/{}", ticket.held->coach, ticket.held->label));
+  }
+}
+
+std::vector<party_leg> waited_for_legs(stored_order const& order) {
+  auto out = std::vector<party_leg>{};
+  for (auto const& wish : order.waits_for ? order.waits_for->wishes : std::vector<waiting_wish>{}) {
+    auto const is_same = [&](party_leg const& each) { return each.route.sold == wish.leg; };
+    if (wish.leg && std::ranges::none_of(out, is_same)) out.push_back({{.sold = *wish.leg}, {}});
+  }
+  return out;
+}
+
+std::optional<std::vector<party_leg>> affected_legs(disruption_kind kind,
+                                                    stored_order const& order,
+                                                    std::span<passenger_id const> only) {
+  if (order.tickets.empty()) return waited_for_legs(order);
+  auto tickets = party_tickets(order, only);
+  auto const narrow = [&](auto const& test) {
+    auto const fits = std::bind_front(test, kind);
+    if (std::ranges::none_of(tickets, fits)) return false;
+    std::erase_if(tickets, std::not_fn(fits));
+    return true;
+  };
+  if (!narrow(&may_concern) && !only.empty()) return std::nullopt;
+  narrow(&shows_sign_of);
+  auto out = std::vector<party_leg>{};
+  for (auto const& each : tickets) add_party_leg(out, each);
+  return out;
+}
+
+// A change that is not paid for yet has replaced nothing.
+party_status status_in_booking(stored_order const& order) {
+  switch (order.status) {
+    case order_status::ticketed:
+      return party_status::ticketed;
+    case order_status::reserved:
+      return order.replaces ? party_status::ended : party_status::held;
+    case order_status::paid:
+      return party_status::waitlisted;
+    default:
+      return party_status::ended;
+  }
+}
+
+void add_current_state(disruption_report& report,
+                       stored_order const& order,
+                       std::span<passenger_id const> only) {
+  auto const status = status_in_booking(order);
+  if (status == party_status::ended) return;
+  if (status == party_status::waitlisted) report.status = status;
+  for (auto const& ticket : party_tickets(order, only)) {
+    if (ticket.is_gone) continue;
+    report.status = status;
+    add_party_leg(report.legs, ticket);
+  }
+}
+
+}  // namespace
+
+disruption disruption_of(notice const& what) {
+  return {.source = fmt::format("notice {}", what.number),
+          .kind = static_cast<disruption_kind>(what.kind),
+          .at = what.at,
+          .order = what.order,
+          .amount = what.amount,
+          .delay = what.delay};
+}
+
+std::optional<disruption_report> report_disruption(disruption const& event,
+                                                   stored_booking const& booking,
+                                                   std::span<passenger_id const> only) {
+  auto const order = std::ranges::find(booking.orders, event.order, &stored_order::order);
+  if (order == booking.orders.end()) return std::nullopt;
+  auto affected = affected_legs(event.kind, *order, only);
+  if (!affected) return std::nullopt;
+  auto out = disruption_report{.event = event,
+                               .money = order->money,
+                               .affected = *std::move(affected),
+                               .status = party_status::ended,
+                               .legs = {}};
+  if (!only.empty()) out.event.amount = {};
+  for (auto const& each : booking.orders) add_current_state(out, each, only);
+  return out;
+}
+
+}  // namespace chepiao::agency

@@ -1,0 +1,227 @@
+#include "agency/service/disruption_feed.h"
+
+#include <algorithm>
+#include <exception>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "agency/service/cloud.h"
+#include "agency/service/disruption_audience.h"
+#include "agency/tasks/disruption_store.h"
+#include "platform/base/await_result.h"
+#include "platform/base/bytes.h"
+#include "platform/base/failure.h"
+#include "platform/runtime/bell_thread.h"
+#include "sales/read_model/notice_log.h"
+
+namespace chepiao::agency {
+namespace {
+
+constexpr auto kFeedBatchMax = std::size_t{200};
+constexpr auto kFeedInterval = milliseconds{200};
+constexpr auto kFeedRetry = milliseconds{1'000};
+
+// Collects what some disruptions mean for agency users, and delivers it. The queues are filled
+// first: they take nothing twice, and a failure after that repeats the whole batch.
+class disruption_batch {
+ public:
+  explicit disruption_batch(api::agency_cloud& service) : service_{service} {}
+
+  // A damaged record must not hold up everybody else's messages.
+  void add(disruption const& event) {
+    try {
+      collect(event);
+    } catch (corrupt_bytes const& e) {
+      report_failure("reading a disrupted booking", e);
+    }
+  }
+
+  bool is_empty() const { return deliveries_.empty(); }
+
+  result<void> deliver(std::optional<bureau::feed_position> reached) {
+    for (auto const buyer : buyers_) {
+      try {
+        service_.host_sessions.queue_notices(service_.with.orders, buyer);
+      } catch (corrupt_bytes const& e) {
+        report_failure("queueing disrupted PNRs", e);
+      }
+    }
+    if (deliveries_.empty() && !reached) return {};
+    return await_result<void>([&](auto done) {
+      service_.tasks.disruptions().deliver(std::move(deliveries_), reached, std::move(done));
+    });
+  }
+
+ private:
+  void collect(disruption const& event) {
+    auto const order = service_.with.orders.find(event.order);
+    if (!order) return;
+    auto const audiences = audiences_of(service_, order->booking);
+    if (audiences.empty()) return;
+    if (audiences.front().sale.pnr) queue(event, *order);
+    auto const booking = service_.with.orders.find_booking(event.order).value();
+    for (auto const& each : audiences) {
+      auto const report = report_disruption(event, booking, each.passengers);
+      if (!report) continue;
+      auto row = disruption_message(*report, each.sale);
+      for (auto const user : each.users) {
+        row.user = user;
+        deliveries_.push_back({event.source, row, callback_of(user)});
+      }
+    }
+  }
+
+  void queue(disruption const& event, stored_order const& order) {
+    if (event.kind < disruption_kind::compensation_due) {
+      buyers_.insert(order.account);
+      return;
+    }
+    auto const is_due = event.kind == disruption_kind::compensation_due;
+    service_.host_sessions.queue_refund_news(
+        order.booking, event.at, is_due ? "DELAY COMPENSATION DUE" : "DELAY COMPENSATION PAID");
+  }
+
+  // A subscription rests while its key is disabled, and ends with the key.
+  std::optional<bureau::disruption_subscription> const& callback_of(account_id user) {
+    if (auto const known = callbacks_.find(user); known != callbacks_.end()) return known->second;
+    auto wanted = service_.tasks.disruptions().subscription_of(user);
+    auto const records = service_.back.now();
+    auto const* const key = wanted ? records->configs->find(wanted->key) : nullptr;
+    if (key == nullptr || !key->details.is_enabled) wanted.reset();
+    return callbacks_.emplace(user, std::move(wanted)).first->second;
+  }
+
+  api::agency_cloud& service_;
+  std::set<account_id> buyers_;
+  std::vector<bureau::disruption_delivery> deliveries_;
+  std::map<account_id, std::optional<bureau::disruption_subscription>> callbacks_;
+};
+
+disruption compensation_event(paid_compensation const& paid) {
+  return {.source = fmt::format("compensation {}", paid.number),
+          .kind = disruption_kind::compensation_paid,
+          .at = paid.at,
+          .order = paid.order,
+          .amount = paid.amount};
+}
+
+bool is_feed_behind(api::agency_cloud& service) {
+  auto const end = notice_log{service.with.data_folder}.position_at(instant::max());
+  auto const reached = service.tasks.disruptions().position();
+  return !reached || reached->notice < end.notice;
+}
+
+}  // namespace
+
+struct disruption_feed::impl {
+  explicit impl(api::agency_cloud& given) : service{given} {}
+
+  milliseconds run();
+  result<void> resume();
+  result<bool> deliver_next();
+
+  api::agency_cloud& service;
+  instant started_at{};
+  std::uint64_t started_seq = 0;  // of the sales journal
+  std::uint64_t read_seq = 0;     // of the order store, when it last had nothing new
+  std::optional<notice_log> log;
+  std::optional<notice_log::position> position;
+  bell_thread worker{"agency-feed"};
+};
+
+// A stored position beyond the order store's end is from a journal that a restore has cut short.
+result<void> disruption_feed::impl::resume() {
+  log.emplace(service.with.data_folder);
+  auto const stored = service.tasks.disruptions().position();
+  auto const end = log->position_at(instant::max());
+  if (stored && stored->notice <= end.notice && stored->compensation <= end.compensation) {
+    position = {stored->notice, stored->compensation};
+    return {};
+  }
+  auto const first = log->position_at(started_at);
+  TRY(disruption_batch{service}.deliver(bureau::feed_position{first.notice, first.compensation}));
+  position = first;
+  return {};
+}
+
+// Whether there was anything.
+result<bool> disruption_feed::impl::deliver_next() {
+  if (!position) TRY(resume());
+  auto next = position.value();
+  auto batch = disruption_batch{service};
+  auto const notices = log.value().notices_after(next.notice, kFeedBatchMax);
+  for (auto const& each : notices) {
+    batch.add(disruption_of(each));
+    next.notice = each.number;
+  }
+  // A payment comes after the delay that it is for.
+  if (notices.size() < kFeedBatchMax) {
+    for (auto const& each : log.value().compensations_after(next.compensation, kFeedBatchMax)) {
+      batch.add(compensation_event(each));
+      next.compensation = each.number;
+    }
+  }
+  if (next == position) return false;
+  TRY(batch.deliver(bureau::feed_position{next.notice, next.compensation}));
+  position = next;
+  return true;
+}
+
+milliseconds disruption_feed::impl::run() {
+  auto const seq = service.with.projected.applied_seq();
+  if (seq < started_seq || (position && seq == read_seq)) return kFeedInterval;
+  try {
+    auto const delivered = deliver_next();
+    if (!delivered) {
+      if (delivered.error().code != refusal_code::stopping) {
+        log_repeating_error(fmt::format("disruptions cannot be delivered to agencies yet: {}",
+                                        delivered.error().code.row().wire_code));
+      }
+      return kFeedRetry;
+    }
+    if (*delivered) return milliseconds{0};
+    read_seq = seq;
+    return kFeedInterval;
+  } catch (std::exception const& e) {
+    report_failure("delivering disruptions to agencies", e);
+    return kFeedRetry;
+  }
+}
+
+disruption_feed::disruption_feed(api::agency_cloud& service)
+    : impl_{std::make_unique<impl>(service)} {}
+
+disruption_feed::~disruption_feed() = default;
+
+void disruption_feed::start() {
+  impl_->started_at = impl_->service.with.time.now();
+  impl_->started_seq = impl_->service.with.sales.figures().durable_seq;
+  impl_->worker.start([feed = impl_.get()] { return feed->run(); });
+}
+
+void disruption_feed::stop() {
+  impl_->worker.stop();
+}
+
+result<void> announce_compensation(api::agency_cloud& service, due_compensation const& what) {
+  try {
+    auto batch = disruption_batch{service};
+    batch.add({.source = fmt::format("earned {}", std::to_underlying(what.earned)),
+               .kind = disruption_kind::compensation_due,
+               .at = what.arrived,
+               .order = what.order,
+               .amount = what.due});
+    // It must not overtake the notice of its delay, which would then be the last message.
+    if (!batch.is_empty() && is_feed_behind(service)) return refuse(refusal_code::overloaded);
+    return batch.deliver(std::nullopt);
+  } catch (std::exception const& e) {
+    return refuse(report_failure("announcing compensation to an agency", e));
+  }
+}
+
+}  // namespace chepiao::agency

@@ -1,0 +1,267 @@
+#include "agency/service/disruption_message.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <boost/json.hpp>
+
+#include "platform/base/enum_table.h"
+#include "platform/base/order_reference.h"
+#include "platform/i18n/local_format.h"
+#include "platform/text/amount_text.h"
+
+namespace chepiao::agency {
+namespace {
+
+struct disruption_words {
+  disruption_kind kind;
+  std::string_view name;
+  std::string_view zh;
+  std::string_view en;
+};
+
+constexpr auto kDisruptionWords = std::to_array<disruption_words>({
+    {disruption_kind::moved, "moved", "已改乘其他车次", "moved to another train"},
+    {disruption_kind::refunded, "refunded", "已由运营方退票", "refunded by the operator"},
+    {disruption_kind::hold_ended, "hold_ended", "座位已释放", "seats released"},
+    {disruption_kind::waitlist_granted, "waitlist_granted", "候补成功", "waitlist confirmed"},
+    {disruption_kind::waitlist_ended, "waitlist_ended", "候补未成功",
+     "waitlist ended without seats"},
+    {disruption_kind::reseated, "reseated", "座位已调整", "seats changed"},
+    {disruption_kind::refunded_by_staff, "refunded_by_staff", "已由工作人员退票",
+     "refunded by staff"},
+    {disruption_kind::schedule_changed, "schedule_changed", "时刻、车次或座位已调整",
+     "schedule changed"},
+    {disruption_kind::delayed, "delayed", "恢复正点", "on time again"},
+    {disruption_kind::platform_changed, "platform_changed", "站台已变更", "platform changed"},
+    {disruption_kind::connection_missed, "connection_missed", "预计赶不上接续车次",
+     "connection will be missed"},
+    {disruption_kind::not_running, "not_running", "停运或取消停靠", "train or stop cancelled"},
+    {disruption_kind::running_again, "running_again", "恢复运行", "running again"},
+    {disruption_kind::compensation_due, "compensation_due", "可获得晚点赔偿",
+     "delay compensation due"},
+    {disruption_kind::compensation_paid, "compensation_paid", "晚点赔偿已支付",
+     "delay compensation paid"},
+});
+static_assert(covers_enum(kDisruptionWords, &disruption_words::kind));
+
+constexpr auto kPartyStatusNames =
+    std::to_array<std::string_view>({"ticketed", "held", "waitlisted", "ended"});
+constexpr auto kTrainsInTitleMax = std::size_t{3};
+
+// Only the tickets of release 0.1.0 lack a route.
+bool has_route(party_leg const& leg) {
+  return !leg.route.current().numbers.empty();
+}
+
+bool is_fee_free(disruption_report const& report) {
+  return std::ranges::any_of(report.legs, [](party_leg const& leg) { return leg.route.fee_free; });
+}
+
+// "2026-11-25 08:00"
+std::string stop_time_text(leg_end const& end, seconds shift = {}) {
+  return to_rfc3339(end.at + shift, end.utc_offset).substr(0, 16).replace(10, 1, " ");
+}
+
+std::string travel_date(leg_facts const& leg) {
+  return stop_time_text(leg.from).substr(0, 10);
+}
+
+// One message in one language.
+class disruption_writer {
+ public:
+  disruption_writer(disruption_report const& report, language speaks)
+      : report_{report}, speaks_{speaks} {}
+
+  std::string title(std::string const& reference, bool is_pnr) const {
+    auto trains = std::vector<std::string>{};
+    for (auto const& leg : report_.affected) {
+      if (!has_route(leg) || trains.size() == kTrainsInTitleMax) continue;
+      auto const& runs = leg.route.current();
+      trains.push_back(say("{1} {0}", "{0} on {1}", train_title(runs.numbers), travel_date(runs)));
+    }
+    return say("{} {}：{} {}", "{} {}, {}: {}", is_pnr ? "PNR" : say("订单", "Booking"), reference,
+               local_list(trains, speaks_), headline());
+  }
+
+  std::string text() const {
+    auto lines = std::vector<std::string>{};
+    if (report_.event.amount > minor_units{}) lines.push_back(amount_line());
+    lines.push_back(status_line());
+    for (auto const& leg : report_.legs) {
+      if (has_route(leg)) lines.push_back(leg_line(leg));
+    }
+    if (is_fee_free(report_)) {
+      lines.push_back(say("受影响的车票可免费退票或改签。",
+                          "The affected tickets can be refunded or changed without a fee."));
+    }
+    return fmt::to_string(fmt::join(lines, "\n"));
+  }
+
+ private:
+  std::string say(std::string_view zh, std::string_view en, auto const&... values) const {
+    return fmt::format(fmt::runtime(speaks_ == language::zh ? zh : en), values...);
+  }
+
+  std::string headline() const {
+    auto const& event = report_.event;
+    if (event.kind == disruption_kind::delayed && event.delay != seconds{0}) {
+      auto const by = local_duration(std::chrono::abs(event.delay), speaks_);
+      return event.delay > seconds{0} ? say("晚点 {}", "delayed by {}", by)
+                                      : say("提前 {}", "early by {}", by);
+    }
+    auto const& words = enum_entry(kDisruptionWords, event.kind);
+    auto const is_cancelled = [](party_leg const& leg) { return leg.route.status.cancelled; };
+    auto const what = say(words.zh, words.en);
+    return event.kind <= disruption_kind::hold_ended &&
+                   std::ranges::any_of(report_.affected, is_cancelled)
+               ? say("停运，{}", "cancelled, {}", what)
+               : what;
+  }
+
+  std::string amount_line() const {
+    auto const amount = local_money(report_.event.amount, report_.money, speaks_);
+    switch (report_.event.kind) {
+      case disruption_kind::compensation_due:
+        return say("赔偿金额 {}，可用 Office 的购票账号或联系运营方申领。",
+                   "{} is due. Claim it with the office's buyer account, or ask the operator.",
+                   amount);
+      case disruption_kind::compensation_paid:
+        return say("赔偿金额 {}。", "{} was paid.", amount);
+      default:
+        return say("退款 {}，退回付款方。", "{} goes back to whoever paid.", amount);
+    }
+  }
+
+  std::string status_line() const {
+    switch (report_.status) {
+      case party_status::ticketed:
+        return say("当前车票：", "Current tickets:");
+      case party_status::held:
+        return say("当前订座（尚未出票）：", "Current seats, not ticketed yet:");
+      case party_status::waitlisted:
+        return say("仍在候补中。", "It is still on the waitlist.");
+      case party_status::ended:
+        break;
+    }
+    return say("已没有有效的车票或座位。", "No valid ticket or seat is left.");
+  }
+
+  std::string stop_text(leg_end const& end, std::string const& time) const {
+    auto const& station = end.station;
+    auto const is_english = speaks_ != language::zh && !station.name_en.empty();
+    return fmt::format("{} {}", is_english ? station.name_en : station.name, time);
+  }
+
+  std::string leg_line(party_leg const& leg) const {
+    auto const& runs = leg.route.current();
+    auto const& status = leg.route.status;
+    // The date is left out where it is that of the departure.
+    auto const time = [&](leg_end const& end, seconds shift) {
+      auto const full = stop_time_text(end, shift);
+      return full.starts_with(travel_date(runs)) ? full.substr(11) : full;
+    };
+    auto parts = std::vector{fmt::format(
+        "{} {} {} → {}", train_title(runs.numbers), travel_date(runs),
+        stop_text(runs.from, time(runs.from, {})), stop_text(runs.to, time(runs.to, {})))};
+    if (status.cancelled) return say("{}，已停运", "{}, cancelled", parts.front());
+    if (status.departure_shift() != seconds{0} || status.arrival_delay != seconds{0}) {
+      parts.push_back(say("预计 {} 出发、{} 到达", "expected {} to {}",
+                          time(runs.from, status.departure_shift()),
+                          time(runs.to, status.arrival_delay)));
+    }
+    if (!status.departure_platform.empty()) {
+      parts.push_back(say("{} 站台", "platform {}", status.departure_platform));
+    }
+    if (!status.arrival_platform.empty()) {
+      parts.push_back(say("到达 {} 站台", "arrives at platform {}", status.arrival_platform));
+    }
+    if (!leg.seats.empty()) parts.push_back(say("座位 {}", "seat {}", fmt::join(leg.seats, " ")));
+    return fmt::to_string(fmt::join(parts, say("，", ", ")));
+  }
+
+  disruption_report const& report_;
+  language speaks_;
+};
+
+boost::json::object stop_details(leg_end const& end, seconds shift, std::string const& platform) {
+  return {{"station", end.station.code},
+          {"time", to_rfc3339(end.at, end.utc_offset)},
+          {"expected", to_rfc3339(end.at + shift, end.utc_offset)},
+          {"platform", platform}};
+}
+
+boost::json::array leg_details(std::vector<party_leg> const& legs) {
+  auto out = boost::json::array{};
+  for (auto const& leg : legs) {
+    if (!has_route(leg)) continue;
+    auto const& runs = leg.route.current();
+    auto const& status = leg.route.status;
+    out.emplace_back(boost::json::object{
+        {"train", train_title(runs.numbers)},
+        {"date", travel_date(runs)},
+        {"from", stop_details(runs.from, status.departure_shift(), status.departure_platform)},
+        {"to", stop_details(runs.to, status.arrival_delay, status.arrival_platform)},
+        {"cancelled", status.cancelled},
+        {"seats", boost::json::array(leg.seats.begin(), leg.seats.end())}});
+  }
+  return out;
+}
+
+boost::json::object disruption_details(disruption_report const& report, sale_name const& sale) {
+  auto const& event = report.event;
+  auto out = boost::json::object{{"event", enum_entry(kDisruptionWords, event.kind).name},
+                                 {"bookingReference", to_text(reference_of(sale.booking))},
+                                 {"occurredAt", to_rfc3339_utc(event.at)},
+                                 {"affected", leg_details(report.affected)},
+                                 {"bookingStatus", enum_entry(kPartyStatusNames, report.status)},
+                                 {"legs", leg_details(report.legs)},
+                                 {"feeFree", is_fee_free(report)}};
+  if (sale.pnr) out["pnr"] = sale.pnr->text();
+  if (sale.office) out["officeNo"] = sale.office->text();
+  if (event.kind == disruption_kind::delayed) {
+    out["delayMinutes"] = std::chrono::ceil<std::chrono::minutes>(event.delay).count();
+  }
+  if (event.amount > minor_units{}) {
+    out["amount"] = amount_text(event.amount, report.money);
+    out["currency"] = report.money.text();
+  }
+  return out;
+}
+
+}  // namespace
+
+bureau::disruption_row disruption_message(disruption_report const& report, sale_name const& sale) {
+  auto const is_pnr = sale.pnr.has_value();
+  auto const reference =
+      is_pnr ? std::string{sale.pnr->text()} : to_text(reference_of(sale.booking));
+  auto const chinese = disruption_writer{report, language::zh};
+  auto const english = disruption_writer{report, language::en};
+  return {.reference = reference,
+          .is_pnr = is_pnr,
+          .at = report.event.at,
+          .details = boost::json::serialize(disruption_details(report, sale)),
+          .title_zh = chinese.title(reference, is_pnr),
+          .text_zh = chinese.text(),
+          .title_en = english.title(reference, is_pnr),
+          .text_en = english.text()};
+}
+
+boost::json::object disruption_body(bureau::disruption_row const& row) {
+  auto out = boost::json::object{{"type", "disruption"},
+                                 {"disruptionId", std::to_string(row.id)},
+                                 {"superseded", row.is_superseded},
+                                 {"msg", row.title_zh}};
+  auto const details = boost::json::parse(row.details);
+  out.insert(details.as_object().begin(), details.as_object().end());
+  return out;
+}
+
+}  // namespace chepiao::agency

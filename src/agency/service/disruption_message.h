@@ -1,0 +1,28 @@
+#pragma once
+
+#include <optional>
+
+#include <boost/json/object.hpp>
+
+#include "agency/dispatch/ids.h"
+#include "agency/service/disruption.h"
+#include "agency/tasks/disruption_row.h"
+
+// Disruptions as agency users and their programs read them (docs/agencies/notifications.md).
+
+namespace chepiao::agency {
+
+// What a user knows a sale by. One without a PNR goes by the booking's reference.
+struct sale_name {
+  order_id booking;
+  std::optional<locator> pnr{};
+  std::optional<office_no> office{};
+};
+
+// All but its id and user.
+bureau::disruption_row disruption_message(disruption_report const&, sale_name const&);
+
+// The body of its callback, before it is signed.
+boost::json::object disruption_body(bureau::disruption_row const&);
+
+}  // namespace chepiao::agency

@@ -1,0 +1,98 @@
+#include "agency/service/disruption_message.h"
+
+#include <array>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "platform/base/enum_table.h"
+#include "platform/base/order_reference.h"
+
+namespace chepiao::agency {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr auto kSoldOrder = order_id{.high = 1, .low = 2};
+
+// Two passengers take G1 at 08:00 and then G5 at 12:00; tickets 0 and 1 are for G1.
+class disrupted_party : public ::testing::Test {
+ protected:
+  disrupted_party() {
+    order_.order = kSoldOrder;
+    order_.status = order_status::ticketed;
+    for (auto const& [train, time] : {std::pair{"G1", "08"}, std::pair{"G5", "12"}}) {
+      auto const departs =
+          parse_rfc3339(std::string{"2026-11-25T"} + time + ":00:00+08:00").value();
+      auto leg = leg_facts{};
+      leg.numbers = {train};
+      leg.from = {{{}, "BJP", "北京", "Beijing"}, departs, std::chrono::hours{8}};
+      leg.to = {
+          {{}, "NJH", "南京", "Nanjing"}, departs + std::chrono::hours{3}, std::chrono::hours{8}};
+      for (auto const passenger : {1, 2}) {
+        auto& ticket = order_.tickets.emplace_back();
+        ticket.passenger = static_cast<passenger_id>(passenger);
+        ticket.coach = "05";
+        ticket.label = passenger == 1 ? "1A" : "1B";
+        order_.routes.push_back({.sold = leg});
+      }
+    }
+  }
+
+  std::optional<bureau::disruption_row> message(disruption event,
+                                                std::span<passenger_id const> only = {}) const {
+    event.order = kSoldOrder;
+    auto const report = report_disruption(event, {.orders = {order_}, .money = {}}, only);
+    return report ? std::optional{disruption_message(*report, sale_)} : std::nullopt;
+  }
+  static disruption event_of(disruption_kind kind, std::int64_t amount = 0, seconds delay = {}) {
+    return {.source = {}, .kind = kind, .order = {}, .amount = minor_units{amount}, .delay = delay};
+  }
+
+  stored_order order_;
+  sale_name sale_{.booking = kSoldOrder, .pnr = locator::parse("HX4R2T")};
+};
+
+TEST_F(disrupted_party, hears_which_train_is_late_and_of_its_whole_journey) {
+  for (auto const ticket : {2U, 3U}) {
+    order_.routes[ticket].status = {.departure_delay = seconds{600}, .arrival_delay = seconds{300}};
+  }
+  auto const told = message(event_of(disruption_kind::delayed, 0, seconds{600})).value();
+  EXPECT_EQ(told.title_en, "PNR HX4R2T, G5 on 2026-11-25: delayed by 10 min");
+  EXPECT_EQ(
+      told.text_en,
+      "Current tickets:\n"
+      "G1 2026-11-25 Beijing 08:00 → Nanjing 11:00, seat 05/1A 05/1B\n"
+      "G5 2026-11-25 Beijing 12:00 → Nanjing 15:00, expected 12:10 to 15:05, seat 05/1A 05/1B");
+}
+
+TEST_F(disrupted_party, that_was_split_hears_only_of_its_own_tickets) {
+  order_.refunded = 0b1010;
+  auto const refund = event_of(disruption_kind::refunded_by_staff, 20'000);
+  EXPECT_FALSE(message(refund, std::array{passenger_id{1}}));
+  auto const told = message(refund, std::array{passenger_id{2}}).value();
+  EXPECT_EQ(told.text_en, "No valid ticket or seat is left.");
+  EXPECT_THAT(message(refund).value().text_en, HasSubstr("200.00"));
+}
+
+TEST_F(disrupted_party, hears_what_holds_now_of_an_event_that_was_overtaken) {
+  order_.refunded = 0b1111;
+  order_.status = order_status::refunded;
+  auto const told = message(event_of(disruption_kind::running_again)).value();
+  EXPECT_EQ(told.text_zh, "已没有有效的车票或座位。");
+  EXPECT_EQ(disruption_body(told).at("bookingStatus"), "ended");
+}
+
+TEST_F(disrupted_party, without_a_pnr_hears_of_every_kind_by_its_reference) {
+  sale_.pnr.reset();
+  for (auto kind = std::size_t{0}; kind < kEnumCount<disruption_kind>; ++kind) {
+    auto const told = message(event_of(static_cast<disruption_kind>(kind), 100)).value();
+    EXPECT_EQ(told.reference, to_text(reference_of(kSoldOrder)));
+    EXPECT_THAT(told.title_zh, HasSubstr("订单 " + told.reference));
+    EXPECT_THAT(told.details, Not(HasSubstr("pnr")));
+  }
+}
+
+}  // namespace
+}  // namespace chepiao::agency

@@ -1,0 +1,170 @@
+// The owner of a PNR hears of each disruption once: in the queue, the inbox, an email and a callback.
+import { join } from 'node:path'
+import { Clock, day } from '../compat/lib/clock.mjs'
+import { query } from '../compat/lib/sqlite.mjs'
+import { agencySettings, office, stationCodes } from './agency-office.mjs'
+import { Callbacks } from './callbacks.mjs'
+import { DisruptedAgency, own, until } from './disrupted-agency.mjs'
+import { Inbox } from './guest-mail.mjs'
+import { onPostgres } from './postgres.mjs'
+import { importLine, newFolder, removeFolder, Server } from './server.mjs'
+
+export const title = 'agency disruptions: queue, inbox, email and callback, once each across kills'
+
+const admin = '/api/v1/admin/agency'
+const password = 'drill-password-1'
+const events = (disruptions) => disruptions.map(({ details }) => details.event).reverse().join()
+
+async function addUser(agency, username, more = {}) {
+  await agency.told('POST', `${admin}/members`, { username, password, offices: [office], ...more })
+  return (await agency.told('POST', '/api/v1/sessions', { username, password })).token
+}
+
+async function restart({ agency, clock }, meanwhile = () => {}) {
+  await agency.server.kill()
+  meanwhile()
+  agency.server.env = clock.environment()
+  await agency.server.start()
+}
+
+async function delayThenMove(check, { agency, callbacks, clock }) {
+  const date = clock.date(3)
+  const [pnr, { X1, X2 }] = [await agency.ticket(date), await agency.departures(date)]
+  const taskKey = await agency.newKey('hmac')
+  await agency.told('PUT', `${own}/keys/${taskKey.key_id}`, { callback_url: callbacks.urlFor('tasks', taskKey) }, agency.user)
+  await agency.dispatch(X1, 'delay', { minutes: 10 })
+  check('QS finds a delay without QT', (await agency.host('QS:SC')).text.includes('TRAIN DELAYED'))
+  const delayed = await agency.latest(pnr, 'delayed')
+  check('a delay names the PNR, the train, the date and the new time', delayed.title_en === `PNR ${pnr}, X1 on ${date}: delayed by 10 min` && delayed.text_en.includes('expected 10:12 to 11:30'), JSON.stringify(delayed))
+
+  await agency.subscribe(callbacks)
+  await agency.dispatch(X1, 'cancel', { move_to: [X2] })
+  const { said, isSigned, isForged } = await until('the callback', () => callbacks.heard[0])
+  check("the callback is signed, and has both trains; a key's default address got none", isSigned && !isForged && callbacks.heard.length === 1 && said.pnr === pnr && said.event === 'moved'
+    && said.affected[0].train === 'X1' && said.legs[0].train === 'X2' && said.bookingStatus === 'ticketed', JSON.stringify(callbacks.heard))
+  const [moved, older] = await agency.inbox()
+  check('the inbox has the new train', moved.pnr === pnr && moved.title_zh === `PNR ${pnr}：${date} X1 停运，已改乘其他车次` && moved.text_zh.includes(`X2 ${date}`), JSON.stringify(moved))
+  check('the delay is marked as superseded', older.superseded && !moved.superseded)
+
+  await agency.dispatch(X2, 'cancel')
+  const refunded = await agency.latest(pnr, 'refunded')
+  check('the replacement is followed too', refunded.details.amount === '200.00' && refunded.details.bookingStatus === 'ended' && refunded.title_en.includes('X2'), JSON.stringify(refunded))
+  check('the queue has each once', (await agency.host('QT')).data.queues.SC === 3)
+  const listed = async (about) => (await agency.told('GET', `${own}/callbacks${about}`, undefined, agency.user)).callbacks.map(({ reference }) => reference).join()
+  check('the list of callbacks has them only on request', await listed('') === '' && await listed('?about=disruptions') === `${pnr},${pnr}`)
+}
+
+async function subscription(check, { agency, callbacks, clock }) {
+  const stranger = await addUser(agency, 'stranger')
+  const { key_id: keyId, url } = await agency.told('GET', `${own}/disruption-callback`, undefined, agency.user)
+  const refused = async (token, body) => (await agency.client.call('PUT', `${own}/disruption-callback`, { token, body })).body.field
+  check("another user's key cannot sign", await refused(stranger, { key_id: keyId, url }) === 'key_id' && await refused(agency.staff, { key_id: keyId, url }) === 'key_id')
+  check('the address is checked', await refused(agency.user, { key_id: keyId, url: 'not an address' }) === 'url')
+
+  const date = clock.date(4)
+  const [pnr, { X1 }] = [await agency.hold(date), await agency.departures(date)]
+  await agency.told('DELETE', `${own}/disruption-callback`, undefined, agency.user)
+  await agency.dispatch(X1, 'delay', { minutes: 20 })
+  await agency.latest(pnr, 'delayed')
+  await agency.subscribe(callbacks, 'raw')
+  await agency.dispatch(X1, 'cancel')
+  await until('the callback', () => callbacks.heard.some(({ said }) => said.event === 'hold_ended'))
+  const heard = callbacks.heard.filter(({ said }) => said.pnr === pnr)
+  check('nothing is sent without a subscription', heard.length === 1 && heard[0].isSigned)
+  check("a colleague hears nothing of another's PNR", (await agency.disruptions('', stranger)).length === 0 && (await agency.inbox(stranger)).length === 0)
+}
+
+async function owners(check, { agency, clock, mail }) {
+  const address = 'carl@example.net'
+  const carl = await addUser(agency, 'carl', { email: address })
+  await agency.told('POST', '/api/v1/me/email', {}, carl)
+  await agency.told('POST', '/api/v1/email-confirmations', { token: /#([\w-]+)/.exec((await mail.email(address, 1)).text)[1] }, carl)
+  await agency.told('PUT', `${own}/notice-preferences`, { kinds: [{ kind: 'disruption', page: true, email: true }] }, carl)
+  const date = clock.date(5)
+  const [pnr, { X1 }] = [await agency.ticket(date), await agency.departures(date)]
+  await agency.told('PUT', `${admin}/offices/${office}/pnrs/${pnr}`, { owner: 'carl' })
+  for (const platform of ['6', '7']) await agency.dispatch(X1, 'platform', { station: 'AAA', platform })
+  const email = await until('the email', () => mail.emailsTo(address).find(({ subject }) => subject.includes(pnr)))
+  check('the new owner is emailed', email.text.includes('7 站台') && email.text.includes(`/agency/disruptions?reference=${pnr}`), `${email.subject}: ${email.text}`)
+  check('the former owner is told nothing', (await agency.disruptions(pnr)).length === 0)
+
+  await agency.told('DELETE', `${admin}/offices/${office}/users/carl`)
+  await agency.dispatch(X1, 'cancel')
+  await agency.latest(pnr, 'refunded', agency.staff)
+  check('the administrator hears in place of an owner who has left', events(await agency.disruptions(pnr, carl)) === 'platform_changed')
+}
+
+async function manyAcrossKills(check, scene) {
+  const { agency, callbacks, clock } = scene
+  const date = clock.date(6)
+  const pnrs = []
+  while (pnrs.length < 25) pnrs.push(await agency.ticket(date))
+  const queued = async () => (await agency.host('QT')).data.queues.SC
+  const [before, { X1 }] = [await queued(), await agency.departures(date)]
+  await agency.told('POST', `${own}/notices/read`, { up_to: (await agency.inbox())[0].notice_id }, agency.user)
+  await agency.dispatch(X1, 'cancel')
+  await restart(scene)
+  const idsHeard = () => new Set(callbacks.heard.filter(({ said }) => pnrs.includes(said.pnr)).map(({ id }) => id))
+  await until('the callbacks', () => idsHeard().size >= pnrs.length)
+  await agency.host('QS:SC^QN^IG')
+  await restart(scene)
+  const last = await agency.ticket(clock.date(7))
+  await agency.dispatch((await agency.departures(clock.date(7))).X1, 'cancel')
+  await agency.latest(last, 'refunded')
+  const listed = (await agency.pages(`${own}/disruptions`, 'disruptions')).filter(({ pnr }) => pnrs.includes(pnr))
+  check('kills lose and repeat nothing', listed.length === pnrs.length && idsHeard().size === pnrs.length && await queued() === before + pnrs.length, `${listed.length} ${idsHeard().size}`)
+  const unread = (await agency.inbox()).filter(({ read }) => !read)
+  check('many are one entry of the inbox', unread.length === 1 && unread[0].count === pnrs.length + 1 && unread[0].pnr === last, JSON.stringify(unread))
+}
+
+async function compensation(check, scene) {
+  const { agency, clock } = scene
+  const { examples } = await agency.told('GET', '/api/v1/admin/compensation/scheme')
+  await agency.told('PUT', '/api/v1/admin/compensation/scheme', { ...examples.find(({ code }) => code === 'delay_repay').scheme, automatic: false })
+  const pnr = await agency.ticket(clock.date(1))
+  const [{ order_id: order }] = await agency.orders()
+  await agency.dispatch((await agency.departures(clock.date(1))).X1, 'delay', { minutes: 45 })
+  await agency.latest(pnr, 'delayed')
+  await restart(scene, () => clock.advance(2 * day))
+  for (const [role, name] of [['staff', 'head'], ['user', 'publisher']]) agency[role] = await agency.client.signIn(name)
+  const due = await agency.latest(pnr, 'compensation_due')
+  await agency.told('PUT', `/api/v1/admin/bookings/${order}/compensation`, {})
+  const paid = await agency.latest(pnr, 'compensation_paid')
+  check('compensation is announced, and so is its payment', due.details.amount === '100.00' && paid.details.amount === '100.00', JSON.stringify([due, paid]))
+  check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === 2)
+}
+
+// The task database of an earlier release has no position, and the order store has its old notices.
+async function upgrade(check, scene) {
+  const { agency, clock } = scene
+  await restart(scene, () => {
+    clock.advance(day / 24)
+    query(join(agency.server.data, 'agency/bureau.db'), "DELETE FROM marks WHERE name LIKE 'feed%'; DELETE FROM disruptions")
+  })
+  const pnr = await agency.ticket(clock.date(10))
+  await agency.dispatch((await agency.departures(clock.date(10))).X1, 'cancel')
+  await agency.latest(pnr, 'refunded')
+  check('an upgrade replays nothing', (await agency.disruptions('')).length === 1)
+}
+
+export async function drill(check) {
+  const folder = newFolder('agency-disruptions')
+  importLine(folder, { seats: 100, services: 2, departs: '10:00:00', code: stationCodes })
+  const [mail, callbacks, clock] = [await new Inbox().start(), new Callbacks(), new Clock('2030-03-04T12:00:00+08:00')]
+  await callbacks.open()
+  const server = new Server(join(folder, 'data'), ...agencySettings, ...mail.flags())
+  server.env = clock.environment()
+  await server.start()
+  const agency = new DisruptedAgency(server)
+  try {
+    await agency.open()
+    for (const part of [delayThenMove, subscription, owners, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
+    check('no message names a passenger', !/LI\/NA|E2000/.test(JSON.stringify([callbacks.heard, await agency.disruptions('')])))
+    if (!onPostgres) await upgrade(check, { agency, clock })
+  } finally {
+    agency.close()
+    callbacks.close()
+    await server.stop()
+    removeFolder(folder)
+  }
+}
