@@ -3,7 +3,7 @@ import hmac
 import json
 import unittest
 
-from chepiao import InvalidCallback, SetupError, verify_callback
+from chepiao import InvalidCallback, SetupError, verify_callback, verify_disruption
 from fakes import NOW
 
 KEY = bytes(range(32))
@@ -28,6 +28,15 @@ class Callbacks(unittest.TestCase):
         self.assertTrue(callback.status.is_done)
         self.assertEqual(callback.status.result, {"name": "张三"})
         self.assertNotIn("张三", repr(callback))
+
+    def test_a_disruption_is_verified_and_parsed(self):
+        body = json.dumps({"type": "disruption", "disruptionId": "9", "event": "moved", "pnr": "KQ7F3M"}).encode()
+        told = verify_disruption(headers_for(body), body, SECRET, now=NOW)
+        self.assertEqual((told.number, told.event, told.reference), (9, "moved", "KQ7F3M"))
+        with self.assertRaisesRegex(InvalidCallback, "wrong signature"):
+            verify_disruption(headers_for(), body, SECRET, now=NOW)
+        with self.assertRaisesRegex(InvalidCallback, "not a disruption's callback"):
+            verify_disruption(headers_for(), BODY, SECRET, now=NOW)
 
     def test_one_of_two_signatures_is_enough(self):
         headers = headers_for()

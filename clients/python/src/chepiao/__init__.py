@@ -1,7 +1,7 @@
 """Signing client, callback verifier and terminal loop for the chepiao agency API."""
 
 from ._version import VERSION as __version__
-from .callback import Callback, verify_callback
+from .callback import Callback, Disruption, verify_callback, verify_disruption
 from .client import Client, TaskOptions
 from .errors import (
     AuthenticationFailed,
@@ -31,6 +31,7 @@ __all__ = [
     "Callback",
     "ChepiaoError",
     "Client",
+    "Disruption",
     "InsufficientFunds",
     "InvalidCallback",
     "InvalidRequest",
@@ -54,4 +55,5 @@ __all__ = [
     "sign_parameters",
     "signed_headers",
     "verify_callback",
+    "verify_disruption",
 ]

@@ -9,7 +9,7 @@ import re
 import time
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Any, Protocol
 
 from .errors import InvalidCallback, SetupError
 from .status import TaskStatus
@@ -31,6 +31,19 @@ class Callback:
     status: TaskStatus
 
 
+@dataclass(frozen=True)
+class Disruption:
+    """A verified disruption callback. For one `reference`, the highest `number` says what holds now."""
+
+    id: str
+    number: int
+    event: str
+    reference: str
+    """The PNR, or else the booking's reference."""
+    details: dict[str, Any]
+    """The whole body."""
+
+
 def verify_callback(
     headers: Headers, body: bytes, webhook_secret: str, *, tolerance: float = 300, now: float | None = None
 ) -> Callback:
@@ -38,6 +51,28 @@ def verify_callback(
 
     Raises InvalidCallback if it is forged, or was signed more than `tolerance` seconds before or after `now`.
     """
+    callback_id = _verified_id(headers, body, webhook_secret, tolerance, now)
+    try:
+        data = json.loads(body)
+        return Callback(callback_id, data["requestId"], data["type"], TaskStatus.from_json(data))
+    except (ValueError, KeyError, TypeError) as error:
+        raise InvalidCallback("the body is not a task's callback") from error
+
+
+def verify_disruption(
+    headers: Headers, body: bytes, webhook_secret: str, *, tolerance: float = 300, now: float | None = None
+) -> Disruption:
+    """As `verify_callback`, for the address that is subscribed to disruptions."""
+    callback_id = _verified_id(headers, body, webhook_secret, tolerance, now)
+    try:
+        data = json.loads(body)
+        number = int(data["disruptionId"])
+        return Disruption(callback_id, number, data["event"], data.get("pnr") or data["bookingReference"], data)
+    except (ValueError, KeyError, TypeError) as error:
+        raise InvalidCallback("the body is not a disruption's callback") from error
+
+
+def _verified_id(headers: Headers, body: bytes, webhook_secret: str, tolerance: float, now: float | None) -> str:
     key = _key_of(webhook_secret)
     given = {name.lower(): value for name, value in headers.items()}
     callback_id, timestamp, signatures = (
@@ -51,11 +86,7 @@ def verify_callback(
     current = time.time() if now is None else now
     if not re.fullmatch(r"\d{1,12}", timestamp) or abs(current - int(timestamp)) > tolerance:
         raise InvalidCallback("the callback is too old, or this machine's clock is wrong")
-    try:
-        data = json.loads(body)
-        return Callback(callback_id, data["requestId"], data["type"], TaskStatus.from_json(data))
-    except (ValueError, KeyError, TypeError) as error:
-        raise InvalidCallback("the body is not a task's callback") from error
+    return callback_id
 
 
 def _header(headers: dict[str, str], name: str) -> str:
