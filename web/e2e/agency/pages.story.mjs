@@ -5,7 +5,7 @@ import { followSidebar, sidebarPaths } from '../console/sidebar.steps.mjs'
 
 export const server = { rail: true }
 
-const forEverybody = ['', 'new-task', 'tasks', 'schedules', 'host', 'terminals', 'offices', 'billing', 'reports', 'api-keys', 'callbacks', 'signature', 'logs', 'notifications', 'profile', 'help']
+const forEverybody = ['', 'new-task', 'tasks', 'disruptions', 'schedules', 'host', 'terminals', 'offices', 'billing', 'reports', 'api-keys', 'callbacks', 'signature', 'logs', 'notifications', 'profile', 'help']
 const forAdministrators = [...forEverybody, 'guide', 'allocation', 'users', 'branches', 'prices', 'settings']
 const southern = /south|CAN001|SZ9Q8W/i
 const roles = [

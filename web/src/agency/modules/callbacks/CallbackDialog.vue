@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// One task's callback with its attempts.
+// One callback with its attempts.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
@@ -21,7 +21,7 @@ import CallbackState from './CallbackState.vue'
 
 type Attempt = CallbackDetail['tries'][number]
 
-const { task } = defineProps<{ task: string }>()
+const { task } = defineProps<{ task: string; isOfDisruption?: boolean }>()
 const emit = defineEmits<{ resent: []; close: [] }>()
 
 const { t, te } = useI18n()
@@ -49,13 +49,14 @@ const columns = computed((): Column<Attempt>[] => [
 </script>
 
 <template>
-  <UiDialog :heading="t('a.callbacks.heading', { task })" wide @close="emit('close')">
+  <UiDialog :heading="isOfDisruption ? t('a.disruptions.callback.heading') : t('a.callbacks.heading', { task })" wide @close="emit('close')">
     <AsyncContent v-slot="{ data }" :of="callback">
       <div class="space-y-4">
         <DetailList
           :items="[
             { id: 'state', label: t('a.ui.status') },
             { label: t('a.ui.user'), value: scope.isStaff ? data.user : '' },
+            { label: t('a.disruptions.reference'), value: data.reference },
             { label: t('a.callbacks.address'), value: data.url },
             { label: t('a.callbacks.created'), value: format.dateTime(data.created_at) },
             { label: t('a.callbacks.nextAttempt'), value: data.next_at && format.dateTime(data.next_at) },
@@ -69,7 +70,7 @@ const columns = computed((): Column<Attempt>[] => [
         <UiNotice v-if="problem?.code === 'not_allowed'" tone="danger">{{ t('a.callbacks.enableFirst') }}</UiNotice>
         <UiProblem v-else :problem="problem" />
         <div class="flex flex-wrap justify-end gap-2">
-          <LinkButton :to="`/tasks/${data.task_id}`">{{ t('a.callbacks.openTask') }}</LinkButton>
+          <LinkButton v-if="!data.disruption_id" :to="`/tasks/${data.task_id}`">{{ t('a.callbacks.openTask') }}</LinkButton>
           <UiButton v-if="mayResend" variant="primary" :pending="pending" @click="resend">{{ t('a.callbacks.resend') }}</UiButton>
         </div>
       </div>

@@ -14,6 +14,7 @@ import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { useLive } from '../../shared/live'
+import { hasRail } from '../../shared/rail'
 import UserFilter from '../../shared/UserFilter.vue'
 import { useScope } from '../../shared/useScope'
 import { callbackStates, listCallbacks, type Callback } from './api'
@@ -31,13 +32,15 @@ const open = useUrlState({ task: '' })
 const isResending = ref(false)
 
 // Attempts send no event, so the list also polls.
-const list = useList({ filters: { state: '', user: '' }, refreshMs: 5_000, load: (query, signal) => listCallbacks(scope, query, signal) })
+const list = useList({ filters: { state: '', user: '', about: '' }, refreshMs: 5_000, load: (query, signal) => listCallbacks(scope, query, signal) })
 useLive(['task'], list.reload, 1_000)
 
 const states = computed(() => [{ value: '', text: t('c.ui.all') }, ...callbackStates.map((value) => ({ value, text: t(`a.callbacks.states.${value}`) }))])
+const topics = computed(() => [{ value: '', text: t('a.ui.task') }, { value: 'disruptions', text: t('a.disruptions.title') }])
+const isOfDisruptions = computed(() => list.filters.about === 'disruptions')
 const lastResponse = ({ last_status: status }: Callback): string => (status === null ? '' : status ? `HTTP ${status}` : t('a.callbacks.noResponse'))
 const columns = computed((): Column<Callback>[] => [
-  { id: 'task_id', header: t('a.ui.task') },
+  isOfDisruptions.value ? { id: 'reference', header: t('a.disruptions.reference') } : { id: 'task_id', header: t('a.ui.task') },
   ...(scope.isStaff ? [{ id: 'user', header: t('a.ui.user'), secondary: true }] : []),
   { id: 'state', header: t('a.ui.status') },
   { id: 'url', header: t('a.callbacks.address'), secondary: true },
@@ -55,6 +58,7 @@ const columns = computed((): Column<Callback>[] => [
     </template>
     <FailingEndpoints :user="list.filters.user" />
     <FilterBar :list="list">
+      <UiSelect v-if="hasRail()" v-model="list.filters.about" :label="t('a.callbacks.about')" :options="topics" />
       <UiSelect v-model="list.filters.state" :label="t('a.ui.status')" :options="states" />
       <UserFilter v-if="scope.isStaff" v-model="list.filters.user" />
     </FilterBar>
@@ -65,13 +69,16 @@ const columns = computed((): Column<Callback>[] => [
       :row-key="(row) => row.task_id"
       :row-link="(row) => ({ query: { ...route.query, task: row.task_id } })"
       :empty-heading="t('a.callbacks.empty')"
-      :empty-text="t('a.callbacks.emptyText')"
+      :empty-text="t(isOfDisruptions ? 'a.callbacks.subscribeFirst' : 'a.callbacks.emptyText')"
     >
       <template #state="{ row }"><CallbackState :state="row.state" /></template>
       <template #url="{ row }"><span class="block max-w-72 truncate">{{ row.url }}</span></template>
-      <template #empty><LinkButton to="/api-keys">{{ t('a.keys.title') }}</LinkButton></template>
+      <template #empty>
+        <LinkButton v-if="isOfDisruptions" to="/disruptions">{{ t('a.disruptions.title') }}</LinkButton>
+        <LinkButton v-else to="/api-keys">{{ t('a.keys.title') }}</LinkButton>
+      </template>
     </DataTable>
-    <CallbackDialog v-if="open.task" :key="open.task" :task="open.task" @resent="list.reload" @close="open.task = ''" />
+    <CallbackDialog v-if="open.task" :key="open.task" :task="open.task" :is-of-disruption="isOfDisruptions" @resent="list.reload" @close="open.task = ''" />
     <ResendDialog v-if="isResending" :user="scope.isStaff ? list.filters.user : undefined" @resent="list.reload" @close="isResending = false" />
   </ConsolePage>
 </template>

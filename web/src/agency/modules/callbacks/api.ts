@@ -9,8 +9,8 @@ export type Endpoint = Schemas['AgencyEndpoints']['endpoints'][number]
 
 export const callbackStates: Callback['state'][] = ['waiting', 'delivered', 'given_up', 'stopped']
 
-export async function listCallbacks({ root }: Scope, query: { user: string; state: string; cursor: string }, signal: AbortSignal): Promise<ListPage<Callback>> {
-  const { callbacks, next } = await get(`${root}/callbacks`, { query: { user: query.user, state: query.state, before: query.cursor }, signal })
+export async function listCallbacks({ root }: Scope, query: { user: string; state: string; about: string; cursor: string }, signal: AbortSignal): Promise<ListPage<Callback>> {
+  const { callbacks, next } = await get(`${root}/callbacks`, { query: { user: query.user, state: query.state, about: query.about, before: query.cursor }, signal })
   return { rows: callbacks, next }
 }
 export const getCallback = ({ root }: Scope, task: string, signal: AbortSignal) => get(`${root}/callbacks/{id}`, { path: { id: task }, signal })

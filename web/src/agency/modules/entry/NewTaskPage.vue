@@ -9,7 +9,7 @@ import ConsolePage from '@/console/ui/ConsolePage.vue'
 import LoadingRows from '@/console/ui/LoadingRows.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { repeatOf } from './followUps'
+import { linkedFollowUps, repeatOf } from './followUps'
 import NoOffice from './NoOffice.vue'
 import TaskEntry from './TaskEntry.vue'
 import { useWorkplace } from './useWorkplace'
@@ -18,9 +18,13 @@ const route = useRoute()
 const { isStaff } = useScope('getAgencyTask')
 const workplace = useWorkplace()
 
+const pnr = computed(() => [route.query['pnr']].flat()[0] ?? '')
 const repeatId = computed(() => [route.query['repeat']].flat()[0] ?? '')
 const repeated = useResource(async (signal) => (repeatId.value ? (await findTask(repeatId.value, isStaff, signal)).task : null), { watch: repeatId })
-const start = computed(() => (repeated.data && !repeated.problem ? repeatOf(repeated.data) : undefined))
+const start = computed(() => {
+  if (!repeated.data || repeated.problem) return undefined
+  return linkedFollowUps(repeated.data)[Number(route.query['next'] ?? -1)]?.order ?? repeatOf(repeated.data)
+})
 </script>
 
 <template>
@@ -31,7 +35,7 @@ const start = computed(() => (repeated.data && !repeated.problem ? repeatOf(repe
       <template v-else>
         <UiProblem :problem="repeated.problem" />
         <UiNotice v-if="start">{{ $t(repeated.data?.params ? 'a.entry.repeating' : 'a.entry.repeatErased', { id: repeatId }) }}</UiNotice>
-        <TaskEntry :workplace="data" :start="start" />
+        <TaskEntry :key="pnr" :workplace="data" :start="pnr ? { type: 'extract_pnr', params: { kind: 'rail', pnr } } : start" />
       </template>
     </AsyncContent>
   </ConsolePage>

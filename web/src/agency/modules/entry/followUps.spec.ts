@@ -17,3 +17,22 @@ it('puts a flight into the segment that it serves, and copes with any result', (
   expect(trips(search(params, [null, { flight: 'CA1502', airline: '国航', from: 'SHA', to: 'PEK' }]))).toMatchObject([[{ flight: '' }, { flight: 'CA1502', airline: '' }]])
   expect(trips(search(params, 'NO FLIGHT'))).toMatchObject([params.segments])
 })
+
+it('offers no cancelled train', () => {
+  const lines = [{ train: 'G1', status: 'cancelled' }, { train: 'G3', status: 'delayed' }]
+  expect(followUps(search({ from: 'VNP', to: 'AOH' }, { lines })).map(({ name }) => name)).toEqual(['G3'])
+})
+
+it('leads from rail tickets to a change of each ride, and to the refund', () => {
+  const ride = { from: 'VNP', to: 'AOH', class: 'O', departs_at: '2027-01-05T08:00:00+08:00' }
+  const journeys = [{ ...ride, train: 'G7', names: [] }, { ...ride, train: 'G1', segment: 1, names: ['张三'] }, { ...ride, train: 'G3', segment: 2, names: ['李四'] }]
+  const task = { ...search({ pnr: 'KQ7F3M' }, { status: 'TICKETED', names: ['张三', '李四'], journeys }), type: 'extract_pnr', pnr: 'KQ7F3M' } as TaskDetail
+  const orders = followUps(task).map(({ order }) => order)
+  expect(orders.map(({ type }) => type)).toEqual(['change_ticket', 'change_ticket', 'cancel_passenger', 'extract_ticket_no'])
+  expect(orders[1]?.params).toMatchObject({ pnr: 'KQ7F3M', from: 'VNP', date: '2027-01-05', segment: 2, passengers: [{ name: '李四' }] })
+})
+
+it('offers a change that cost too much at its price', () => {
+  const task = { ...search({ pnr: 'KQ7F3M', train: 'G3' }, { code: 'price_changed', price: '40.00' }), type: 'change_ticket', state: 'FAILED' } as TaskDetail
+  expect(followUps(task)).toMatchObject([{ order: { type: 'change_ticket', params: { train: 'G3', maxFare: '40.00' } } }])
+})

@@ -5,6 +5,8 @@ import { useFormat } from '@/console/composables/useFormat'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { useAccessStore } from '@/stores/access'
 import { serverText } from '../../shared/serverText'
+import { pnrLink } from '../disruptions/api'
+import SupersededLink from '../disruptions/SupersededLink.vue'
 import { stateGroups } from '../tasks/filters'
 import type { Notice } from './api'
 
@@ -12,7 +14,7 @@ const { notice } = defineProps<{ notice: Notice }>()
 const emit = defineEmits<{ read: [] }>()
 
 const pages: Record<string, string> = { low_balance: '/billing?own=1', endpoint_disabled: '/callbacks', schedule_refused: '/schedules', office_ending: '/offices' }
-// Where the events of a merged alert are listed.
+// Where the events of a merged notification are listed.
 const lists: Record<string, string> = {
   alert_terminal_offline: '/terminals?status=offline',
   alert_task_failed: `/tasks?state=${stateGroups.unsuccessful}`,
@@ -20,12 +22,15 @@ const lists: Record<string, string> = {
   alert_task_done: '/tasks?state=DONE',
   alert_low_balance: '/',
   alert_application: '/users?status=waiting',
+  disruption: '/disruptions',
 }
 
 const format = useFormat()
 const access = useAccessStore()
 const title = computed(() => serverText(notice, 'title'))
+const moreKey = computed(() => (notice.kind === 'disruption' ? 'a.disruptions.more' : 'a.notifications.alerts.more'))
 const link = computed(() => {
+  if (notice.kind === 'disruption') return notice.pnr ? pnrLink(notice.pnr) : `/disruptions?reference=${notice.subject}`
   if (notice.task_id) return `/tasks/${notice.task_id}`
   if (notice.kind in lists && notice.subject && access.may('getMember')) return `/users/${notice.subject}`
   return notice.terminal_id && access.may('getTerminal') ? `/terminals/${notice.terminal_id}` : (pages[notice.kind] ?? lists[notice.kind])
@@ -43,8 +48,9 @@ const link = computed(() => {
         <StatusTag v-if="notice.kind === 'announcement'">{{ $t('a.notifications.kinds.announcement') }}</StatusTag>
       </p>
       <p class="whitespace-pre-line wrap-anywhere" v-text="serverText(notice, 'text')" />
+      <SupersededLink v-if="notice.superseded" :reference="notice.subject" />
       <p v-if="notice.count > 1">
-        <RouterLink :to="lists[notice.kind] ?? '/'" class="link" @click="notice.read || emit('read')">{{ $t('a.notifications.alerts.more', { count: notice.count - 1 }) }}</RouterLink>
+        <RouterLink :to="lists[notice.kind] ?? '/'" class="link" @click="notice.read || emit('read')">{{ $t(moreKey, { count: notice.count - 1 }) }}</RouterLink>
       </p>
       <time :datetime="notice.at" class="text-sm text-muted">{{ format.dateTime(notice.at) }}</time>
     </div>

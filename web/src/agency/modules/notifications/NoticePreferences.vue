@@ -10,6 +10,7 @@ import DataTable from '@/console/ui/DataTable.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { hasRail } from '../../shared/rail'
 import { getPreferences, setPreferences, type Preferences } from './api'
 
 type Row = Preferences['kinds' | 'alerts'][number] & { required?: boolean }
@@ -19,7 +20,7 @@ const { list } = defineProps<{ list: 'kinds' | 'alerts' }>()
 const { t } = useI18n()
 const stored = useResource(getPreferences)
 const rows = ref<Row[]>([])
-watch(() => stored.data, (data) => (rows.value = data?.[list].map((row) => ({ ...row })) ?? []))
+watch(() => stored.data, (data) => (rows.value = data?.[list].filter(({ kind }) => kind !== 'disruption' || hasRail()).map((row) => ({ ...row })) ?? []))
 
 const { run: save, pending, problem } = useAsyncAction(async () => {
   await setPreferences(rows.value.map(({ kind, page, email }) => ({ kind, page, email })))

@@ -14,6 +14,7 @@ export default {
     task_manual: 'Task needs manual review',
     office_ending: 'Office access ending',
     announcement: 'Announcement',
+    disruption: 'Disrupted PNR',
     alert_terminal_offline: 'Offline terminals',
     alert_task_failed: 'Failed or expired tasks',
     alert_task_uncertain: 'Uncertain tasks',

@@ -12,6 +12,7 @@ export default {
     task_manual: '任务需要人工处理',
     office_ending: 'Office 授权即将到期',
     announcement: '公告',
+    disruption: '行程变动',
     alert_terminal_offline: '终端离线',
     alert_task_failed: '任务失败或超时',
     alert_task_uncertain: '任务待核实或待人工处理',

@@ -1,0 +1,20 @@
+export default {
+  title: '行程变动',
+  description: '您名下 PNR 的停运、晚点、改乘、退票和赔偿记录，保留 180 天。请及时告知旅客。',
+  reference: 'PNR 或订单号',
+  empty: '没有行程变动',
+  emptyText: '列车发生变动时，受影响的 PNR 会列在这里，并发送到站内信。',
+  superseded: '此后又有变动，查看最新情况',
+  more: '另有 {count} 条行程变动，查看全部',
+  callback: {
+    add: '订阅回调',
+    edit: '回调设置',
+    heading: '行程变动回调',
+    text: '此后的每条行程变动都会发送到该地址，签名和重试方式与任务回调相同。',
+    key: '用于签名的 API 密钥',
+    disabledKey: '{name}（已停用，不发送回调）',
+    noKey: '请先创建一个 API 密钥，用于为回调签名。',
+    deliveries: '查看发送记录',
+    end: '取消订阅',
+  },
+}
