@@ -49,6 +49,7 @@ operations:
     route: GET /api/v1/admin/counter/account
     summary: Get my terms and funds as a reseller
     permission: {zh: 查看本代售点的账户, en: See one's own account as a reseller, roles: []}
+    audit: status_only
     responses:
       200: {description: The caller., schema: Reseller}
     errors: *errors
@@ -57,6 +58,7 @@ operations:
     route: GET /api/v1/admin/counter/account/sales
     summary: List my sales as a reseller
     permission: {zh: 查看本代售点的销售, en: List one's own sales as a reseller, roles: []}
+    audit: status_only
     parameters:
       - {name: cursor, in: query, required: false, description: "`next_cursor` of the previous page.", schema: {type: string}}
     responses:
@@ -67,6 +69,7 @@ operations:
     route: GET /api/v1/admin/counter/account/statement
     summary: Get my monthly statement as a reseller
     permission: {zh: 查看本代售点的对账单, en: See one's own statements as a reseller, roles: []}
+    audit: status_only
     queryName: AccountStatementQuery
     parameters: [*month, *format, *lang]
     responses: *statement

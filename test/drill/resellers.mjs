@@ -205,10 +205,10 @@ async function liveRefunds(check, operator, payers) {
     await operator.must('head', 'POST', `admin/orders/${id}/refunds`, { reason: 'other', amount: 10_000 })
     await operator.must('head', 'POST', `admin/counter/orders/${id}/fee-returns`, { reason: 'other', amount: 2000 })
     const paidOut = await operator.must('head', 'POST', `admin/counter/orders/${id}/payouts`, {})
-    // The server may have credited it by now.
+    // One that the server has just credited is answered as a repeat. The balance shows where it went.
     const due = (await operator.must('head', 'GET', 'admin/payouts')).payouts.filter(({ order_id: of }) => of === id)
     const byHand = await Promise.all(due.map(({ payout_id: payout }) => operator.call('head', 'POST', `admin/payouts/${payout}/settle`, { reference: 'bank' })))
-    check('nor paid out at a counter or by hand', paidOut.cash_paid_out.amount === 0 && byHand.every(({ body }) => body?.code === 'paid_from_agency_funds'), byHand.map(({ text }) => text).join())
+    check('nor paid out at a counter or by hand', paidOut.cash_paid_out.amount === 0 && byHand.every(({ status, body }) => status === 204 || body.code === 'paid_from_agency_funds'), byHand.map(({ text }) => text).join())
     check('a refund by staff and a returned fee reach the payer', (await operator.funds(user)) === before + 120 * share)
   }
 }

@@ -58,7 +58,7 @@ export function useGlobalSearch() {
       orders: [
         ...(orders?.orders ?? []).map((order) => {
           const { route, train } = journeyOf(order)
-          return { to: orderPath(order), title: order.booking_reference, detail: `${route} · ${train}`, status: order.status }
+          return { to: useAccessStore().isReseller ? `/counter/orders/${order.booking_id}` : orderPath(order), title: order.booking_reference, detail: `${route} · ${train}`, status: order.status }
         }),
         ...(orders?.truncated && may('listAnyOrders') ? [{ to: '/orders', title: t('c.orders.global.more'), isMore: true }] : []),
       ],

@@ -19,7 +19,6 @@ type Sale = Schemas['ResellerSale']
 const { t } = useI18n()
 const format = useFormat()
 const list = useList({
-  refreshMs: 60_000,
   async load({ cursor }, signal) {
     const { sales, next_cursor } = await resellerApi.sales(cursor, signal)
     return { rows: sales, next: next_cursor }

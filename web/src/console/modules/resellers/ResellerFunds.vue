@@ -4,7 +4,7 @@ import { money } from '@/i18n/format'
 import { useResource } from '../../composables/useResource'
 import { resellerApi } from './api'
 
-const account = useResource(resellerApi.own, { refreshMs: 60_000 })
+const account = useResource(resellerApi.own)
 
 defineExpose({ reload: account.reload })
 </script>
