@@ -14,6 +14,7 @@
 #include "agency/nlu/proposal.h"
 #include "agency/service/callback_address.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/publishing.h"
 #include "contract/agency_admin_tasks.h"
 #include "contract/agency_tasks.h"
@@ -95,6 +96,7 @@ result<contract::AgencyTaskQuote> quote_task(request_context const& c) {
       draft.wish.fare_most == agency::fine_units{} &&
       c.agencies->back.now()->settings->is_on(offices::setting::bill_fares, scope{});
   return contract::AgencyTaskQuote{
+      .currency = ledger_currency_json(c),
       .fee = offices::to_text(draft.wish.fee),
       .fare_most = offices::to_text(draft.wish.fare_most),
       .fare_charged_later = contract::only_if(is_charged_later, true),
@@ -126,7 +128,8 @@ result<contract::AgencyProposals> propose_tasks(request_context const& c,
                   .today = c.schedule.today(c.time.now()),
                   .class_sign = sign_of,
                   .books_rail = books_rail,
-                  .books_air = !books_rail || kinds.contains(offices::office_kind::air)});
+                  .books_air = !books_rail || kinds.contains(offices::office_kind::air),
+                  .money = agency::ledger_currency(*c.agencies)});
   auto out = contract::AgencyProposals{};
   for (auto const& each : meaning.proposals) {
     out.proposals.push_back({.type = offices::name_of(each.type),

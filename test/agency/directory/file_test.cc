@@ -84,6 +84,7 @@ void make_second_version(sql::connection& db) {
       "DROP TABLE member_contacts; DROP TABLE branches; DROP TABLE api_config_keys;"
       "ALTER TABLE terminals DROP COLUMN assigned_administrator;"
       "ALTER TABLE terminals DROP COLUMN assigned_user;"
+      "ALTER TABLE terminals DROP COLUMN features;"
       "ALTER TABLE office_grants DROP COLUMN passed_on_by;"
       "DROP TABLE deleted_terminals; PRAGMA user_version = 2");
 }

@@ -22,7 +22,7 @@ const suggestions = [10, 50, 100, 500].map((times) => times * Number(options.min
 
 const { t } = useI18n()
 const key = useIdempotencyKey()
-const bounds = (): string => t('a.billing.topUp.bounds', { minimum: ledgerAmount(options.minimum), maximum: ledgerAmount(options.maximum) })
+const bounds = (): string => t('a.billing.topUp.bounds', { minimum: ledgerAmount(options.minimum), maximum: ledgerAmount(options.maximum), step: ledgerAmount(10 ** -ledger.exponent) })
 const isInBounds = (amount: number): boolean => amount >= Number(options.minimum) && amount <= Number(options.maximum)
 
 const form = useForm({ amount: '', payWith: options.methods[0] as PaymentMethod }, {

@@ -57,7 +57,7 @@ export default {
   topUp: {
     action: 'Online top-up',
     pay: 'Pay',
-    bounds: '{minimum} to {maximum}, with at most two decimals',
+    bounds: '{minimum} to {maximum}, in steps of {step}',
     code: 'Payment QR code',
     until: 'Pay by {time}. The payment is credited even if you close this window.',
     paid: '{amount} has been added to your balance',

@@ -55,7 +55,7 @@ export default {
   topUp: {
     action: '在线充值',
     pay: '去支付',
-    bounds: '{minimum} 至 {maximum}，最多两位小数',
+    bounds: '{minimum} 至 {maximum}，精确到 {step}',
     code: '支付二维码',
     until: '请在 {time} 前支付。关闭此窗口不影响到账。',
     paid: '{amount} 已到账',
