@@ -143,9 +143,9 @@ class disruption_writer {
   std::string status_line() const {
     switch (report_.status) {
       case party_status::ticketed:
-        return say("当前车票：", "Current tickets:");
+        return say("变动后的车票：", "Tickets after this:");
       case party_status::held:
-        return say("当前订座（尚未出票）：", "Current seats, not ticketed yet:");
+        return say("变动后的订座（未出票）：", "Seats after this, not ticketed:");
       case party_status::waitlisted:
         return say("仍在候补中。", "It is still on the waitlist.");
       case party_status::ended:

@@ -62,7 +62,7 @@ TEST_F(disrupted_party, hears_which_train_is_late_and_of_its_whole_journey) {
   EXPECT_EQ(told.title_en, "PNR HX4R2T, G5 on 2026-11-25: delayed by 10 min");
   EXPECT_EQ(
       told.text_en,
-      "Current tickets:\n"
+      "Tickets after this:\n"
       "G1 2026-11-25 Beijing 08:00 → Nanjing 11:00, seat 05/1A 05/1B\n"
       "G5 2026-11-25 Beijing 12:00 → Nanjing 15:00, expected 12:10 to 15:05, seat 05/1A 05/1B");
 }
