@@ -23,7 +23,7 @@ operations:
         description: Only those that match.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: source
         in: query
         required: false
@@ -195,7 +195,7 @@ schemas:
       fare:
         type: string
         pattern: ^[0-9]+(\.[0-9]{1,4})?$
-        description: "Of `done`, needed for issue_ticket: what the tickets did cost, in CNY; 0 when another task has paid for them. What exceeds the
+        description: "Of `done`, needed for issue_ticket: what the tickets did cost, in the agency currency; 0 when another task has paid for them. What exceeds the
           held amount is taken from the user's balance or credit."
         x-max-bytes: 64
       pnr: {type: string, pattern: "^[A-Z0-9]{5,6}$", description: "Of `done`, needed for book_pnr: the booking that was made."}
@@ -209,7 +209,7 @@ schemas:
       refund:
         type: string
         pattern: ^[0-9]+(\.[0-9]{1,4})?$
-        description: "Of `done`, for cancel_passenger and cancel_pnr: what is credited to the user, in CNY."
+        description: "Of `done`, for cancel_passenger and cancel_pnr: what is credited to the user, in the agency currency."
         x-max-bytes: 64
 
   AgencyMoving:

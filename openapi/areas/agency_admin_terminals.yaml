@@ -244,6 +244,7 @@ schemas:
         commands,
         office_kind,
         simple,
+        features,
         status,
         screen_at
       ]
@@ -260,7 +261,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       slots: {type: integer}
       queue: {type: integer}
       weight: {type: integer}
@@ -268,6 +269,10 @@ schemas:
       simple:
         type: boolean
         description: The terminal only polls and reports. A write that it does not report goes to manual review.
+      features:
+        type: array
+        items: {type: string}
+        description: "What its program declared when it last registered: `booking_options`, `change_ticket`."
       addresses: {type: array, items: {type: string}}
       enrolled: {type: boolean}
       status: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}
@@ -371,7 +376,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
         maxItems: 8
         x-unindexed: true
       mode: {type: string, enum: [active, quiet, disabled]}

@@ -194,6 +194,18 @@ operations:
       200: {description: "Done, where `code` is 0.", schema: SignedAnswer}
       default: {description: "Refused: `code` says why.", schema: SignedAnswer}
 
+  changeTicket:
+    route: POST /api/change_ticket
+    summary: Change rail tickets
+    description: Whoever may issue tickets may also change them.
+    access: signature
+    permission: {zh: 代理：改签, en: "Agencies: change tickets", roles: [clerk], scoped: true}
+    askedAgain: key_in_body
+    body: ChangeTicketRequest
+    responses:
+      200: {description: "Done, where `code` is 0.", schema: SignedAnswer}
+      default: {description: "Refused: `code` says why.", schema: SignedAnswer}
+
 schemas:
   SignedAnswer:
     type: object
@@ -221,7 +233,8 @@ schemas:
       name: {type: string}
       idNo: {type: string, description: "Required to book a train. Spaces, dashes, full-width forms and case do not matter."}
       idType: {type: string, description: "NI (the default), PP or ID."}
-      type: {type: string, description: "Flights only: ADT (the default), CHD or INF."}
+      type: {type: string, description: "ADT, CHD or INF (on a lap). To book a train, also a code of the operator's passenger types."}
+      extras: {type: array, maxItems: 16, items: {type: string}, description: "To book a train: codes of extras. Repeat a code for more than one."}
       birthday: {type: string, description: Flights only., format: date}
       idExpiry: {type: string, description: Flights only., format: date}
       nationality: {type: string, description: Flights only.}
@@ -241,7 +254,7 @@ schemas:
       train: {type: string}
       class: {type: string, description: A class letter (docs/agencies/host-commands.md).}
       trainTypes: {type: string, pattern: "^[A-Z0]+$", description: "The first letters of the trains to show, such as GD. 0 stands for trains without a letter."}
-      maxFare: {type: [string, number], description: "The highest fare to show, in CNY for one seat."}
+      maxFare: {type: [string, number], description: "The highest fare to show, in the agency currency for one seat."}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: The office that does the work.}
       callbackUrl: {type: string, description: An http or https URL on a port and address that the operator allows.}
       priority: {type: [integer, string], description: From 1 (most urgent) to 5.}
@@ -303,6 +316,8 @@ schemas:
         items: {$ref: SignedPassenger}
         description: At most 9 for a train.
       contact: {type: string}
+      product: {type: string, description: "Trains only: the code of a fare that query_av lists."}
+      promoCode: {type: string, description: Trains only.}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: The office that does the work.}
       callbackUrl: {type: string, description: An http or https URL on a port and address that the operator allows.}
       priority: {type: [integer, string], description: From 1 (most urgent) to 5.}
@@ -472,7 +487,7 @@ schemas:
       pnr: {type: string, minLength: 5, maxLength: 6}
       maxFare:
         type: [string, number]
-        description: In CNY. The default is the fare that was reported for the booking. For a flight with neither, or with 0, the fare is not billed
+        description: In the agency currency. The default is the fare that was reported for the booking. For a flight with neither, or with 0, the fare is not billed
           here.
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: The office that does the work.}
       callbackUrl: {type: string, description: An http or https URL on a port and address that the operator allows.}
@@ -506,6 +521,47 @@ schemas:
       for_each: {type: [boolean, string, integer], description: "true: every chosen terminal does it, as a task of its own."}
       group: {type: string, description: Only terminals of this group.}
     anyOf: [{required: [pnr]}, {required: [biz_content]}]
+
+  ChangeTicketRequest:
+    type: object
+    properties:
+      pnr: {type: string, minLength: 5, maxLength: 6}
+      from: {type: string, pattern: "^[A-Z]{3}$", description: Where the new ride starts.}
+      to: {type: string, pattern: "^[A-Z]{3}$"}
+      date: {type: string, format: date}
+      train: {type: string}
+      class: {type: string, description: A class letter (docs/agencies/host-commands.md).}
+      product: {type: string, description: The code of a fare that query_av lists.}
+      passengers: {type: array, minItems: 1, maxItems: 9, items: {$ref: SignedPassenger}, description: By name. The default is all.}
+      segment:
+        type: [integer, string]
+        description: The place of the old ride among the PNR's live segments, from 1. The default is the one between these stations, or the only one.
+      maxFare: {type: [string, number], description: "The most to pay for the change, with its fee. The default is 0."}
+      office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: The office that does the work.}
+      callbackUrl: {type: string, description: An http or https URL on a port and address that the operator allows.}
+      priority: {type: [integer, string], description: From 1 (most urgent) to 5.}
+      username: {type: string, description: In any case.}
+      api_key: {type: string}
+      requestId: {type: string, pattern: "^[A-Za-z0-9_:.-]{8,64}$"}
+      sign_type: {type: string, enum: [MD5, HMAC-SHA256]}
+      timestamp: {type: [integer, string], description: "Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00."}
+      sign: {type: string}
+      biz_content:
+        type: string
+        description: The operation's parameters as a JSON object in a string, instead of at the top level.
+      kind: {type: string, enum: [rail]}
+      terminal_id: {type: [string, integer], description: The terminal that does the task.}
+      terminal_ids:
+        type: [array, string, integer]
+        items: {type: [string, integer]}
+        description: Terminal ids, as a list or with commas. One of them does the task.
+      terminals:
+        type: [array, string, integer]
+        items: {type: [string, integer]}
+        description: Another name for `terminal_ids`.
+      for_each: {type: [boolean, string, integer], description: "true: every chosen terminal does it, as a task of its own."}
+      group: {type: string, description: Only terminals of this group.}
+    anyOf: [{required: [pnr, from, to, date, train, class]}, {required: [biz_content]}]
 
   ExtractTicketNoRequest:
     type: object
@@ -626,7 +682,7 @@ schemas:
       error_message: {type: [string, "null"]}
       pnr: {type: [string, "null"], minLength: 6, maxLength: 6}
       tickets: {type: [integer, "null"], minimum: 0, maximum: 99}
-      fare: {type: [string, "null"], description: A decimal amount in CNY.}
+      fare: {type: [string, "null"], description: A decimal amount in the agency currency.}
       log:
         type: [array, string, "null"]
         description: The commands and screens of this attempt, or one transcript. It is cut to 4 KiB a command, 8 KiB a screen and about 64 KiB in all.

@@ -55,7 +55,7 @@ operations:
         description: Only those that match.
         schema:
           type: string
-          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+          enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       - name: source
         in: query
         required: false
@@ -245,7 +245,7 @@ schemas:
     properties:
       type:
         type: string
-        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       params:
         type: object
         description: "What the operation is about: docs/agencies/api-and-signing.md for trains, docs/agencies/flights.md for flights."
@@ -301,11 +301,12 @@ schemas:
         terminal_name
       ]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       task_id: {type: string, description: T17}
       user: {type: string}
       type:
         type: string
-        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+        enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
       source: {type: string, enum: [page, api, schedule, host]}
       state:
         type: string
@@ -320,15 +321,15 @@ schemas:
       part_of: {type: [string, "null"], description: Of a task that several terminals do.}
       parts: {type: integer}
       attempts: {type: integer}
-      fee: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: 'CNY, four digits behind the point: "12.3400".'}
+      fee: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: 'Agency money, with four decimals: "12.3400".'}
       fee_paid:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       fare_paid:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       tickets: {type: integer}
       created_at: {type: string, format: date-time}
       started_at: {type: [string, "null"], format: date-time}
@@ -442,11 +443,11 @@ schemas:
           for_each: {type: boolean, description: "Every one of `terminals` does it, as a task of its own."}
           group: {type: string, description: Of terminals.}
         x-unchecked: [type]
-      fare_most: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: "The amount held for tickets, in CNY."}
+      fare_most: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: "The amount held for tickets, in the agency currency."}
       is_office_lent: {type: boolean, description: "Present for staff who may settle tasks, but not the fares and refunds of this task's office."}
       fare_reported:
         type: [string, "null"]
-        description: The fare that the terminal reported, in CNY; null if it reported none.
+        description: The fare that the terminal reported, in the agency currency; null if it reported none.
       retry_id: {type: [string, "null"], description: The task that retried this one.}
       log:
         type: array
@@ -487,14 +488,15 @@ schemas:
     type: object
     required: [fee, fare_most, times, balance]
     properties:
-      fee: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: 'CNY, four digits behind the point: "12.3400".'}
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
+      fee: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: 'Agency money, with four decimals: "12.3400".'}
       fare_most: {type: string, pattern: "^-?[0-9]+(\\.[0-9]{1,4})?$", description: The amount held for tickets.}
       fare_charged_later: {type: boolean, description: "Present if nothing is held for the tickets, and staff charge their fare afterwards."}
       times: {type: integer, description: The number of terminals that run it.}
       balance:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
 
   AgencyWords:
     type: object
@@ -520,7 +522,7 @@ schemas:
           properties:
             type:
               type: string
-              enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+              enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
             params: {type: object, additionalProperties: true}
             missing: {type: array, items: {type: string}, description: "What the task needs besides: `passengers[0].idNo`."}
             unused: {type: array, items: {type: string}, description: What was said and no task can ask for.}
@@ -563,7 +565,7 @@ schemas:
               type: array
               items:
                 type: string
-                enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr]
+                enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
             mode: {type: string, enum: [active, quiet, disabled]}
             slots: {type: integer, description: The number of tasks that it runs at a time.}
             online: {type: boolean}
@@ -649,6 +651,7 @@ schemas:
     description: A section is null for a caller who may not see the list behind it.
     required: [balance, tasks, offices, low_balances, callbacks]
     properties:
+      currency: {type: string, description: The ISO 4217 code of the amounts.}
       balance:
         type: [object, "null"]
         required: [balance, held, credit, low]
@@ -656,15 +659,15 @@ schemas:
           balance:
             type: string
             pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-            description: 'CNY, four digits behind the point: "12.3400".'
+            description: 'Agency money, with four decimals: "12.3400".'
           held:
             type: string
             pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-            description: 'CNY, four digits behind the point: "12.3400".'
+            description: 'Agency money, with four decimals: "12.3400".'
           credit:
             type: string
             pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-            description: 'CNY, four digits behind the point: "12.3400".'
+            description: 'Agency money, with four decimals: "12.3400".'
           low: {type: boolean}
         description: The caller's own; null for a caller who is no member.
       low_balances:
@@ -683,11 +686,11 @@ schemas:
                 balance:
                   type: string
                   pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-                  description: 'CNY, four digits behind the point: "12.3400".'
+                  description: 'Agency money, with four decimals: "12.3400".'
                 low_balance:
                   type: string
                   pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-                  description: 'CNY, four digits behind the point: "12.3400".'
+                  description: 'Agency money, with four decimals: "12.3400".'
         description: "For staff: active users below their warning threshold."
       tasks:
         type: [object, "null"]
@@ -775,7 +778,7 @@ schemas:
       amount:
         type: string
         pattern: ^-?[0-9]+(\.[0-9]{1,4})?$
-        description: 'CNY, four digits behind the point: "12.3400".'
+        description: 'Agency money, with four decimals: "12.3400".'
       task_id: {type: [string, "null"]}
       type: {type: [string, "null"], description: Of the task.}
       terminal_id: {type: [string, "null"], description: Where the task ended.}

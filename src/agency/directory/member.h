@@ -50,7 +50,8 @@ struct member {
   friend bool operator==(member const&, member const&) = default;
 
   bool may_publish(agency::task_type type) const {
-    return status == member_status::active && types[static_cast<std::size_t>(type)];
+    return status == member_status::active &&
+           agency::with_implied_types(types)[static_cast<std::size_t>(type)];
   }
 };
 

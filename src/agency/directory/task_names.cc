@@ -11,7 +11,9 @@ namespace {
 // In the order of the enum.
 constexpr auto kNames = std::to_array<std::string_view>(
     {"query_av", "book_pnr", "extract_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket",
-     "extract_ticket_no", "authorize_pnr"});
+     "extract_ticket_no", "authorize_pnr", "change_ticket"});
+constexpr auto kFeatureNames =
+    std::to_array<std::string_view>({"booking_options", "change_ticket"});
 
 }  // namespace
 
@@ -23,6 +25,23 @@ std::optional<agency::task_type> task_type_named(std::string_view name) {
   auto const at = std::ranges::find(kNames, name);
   return at == kNames.end() ? std::nullopt
                             : std::optional{static_cast<agency::task_type>(at - kNames.begin())};
+}
+
+std::vector<std::string_view> feature_names(agency::feature_set features) {
+  static_assert(kFeatureNames.size() == agency::feature_set{}.size());
+  auto out = std::vector<std::string_view>{};
+  for (auto i = std::size_t{0}; i < kFeatureNames.size(); ++i) {
+    if (features[i]) out.push_back(kFeatureNames[i]);
+  }
+  return out;
+}
+
+agency::feature_set feature_named(std::string_view name) {
+  auto out = agency::feature_set{};
+  for (auto i = std::size_t{0}; i < kFeatureNames.size(); ++i) {
+    out[i] = kFeatureNames[i] == name;
+  }
+  return out;
 }
 
 std::string words_of(std::bitset<agency::kTaskTypes> const& types) {

@@ -140,6 +140,7 @@ result<change> terminal_desk::update(agency::terminal_id id,
   return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto made = TRY(theirs(next, id, by));
     asked.terms.assigned = made.details.terms.assigned;
+    asked.terms.features = made.details.terms.features;
     TRY(may_stand(asked, id, next, by));
     if (next.offices->kind_of(asked.terms.office) !=
         next.offices->kind_of(made.details.terms.office)) {
@@ -182,6 +183,17 @@ result<change> terminal_desk::remove(agency::terminal_id id, editor const& by) {
       book.deleted = load_deleted_terminals(db);
     });
     return difference(subject_of(id), described(gone.details), {});
+  });
+}
+
+result<void> terminal_desk::set_features(agency::terminal_id id, agency::feature_set features) {
+  return file_.write([&](sql::connection& db, records& next) -> result<void> {
+    auto const* const known = next.terminals->find(id);
+    if (known == nullptr) return refuse(refusal_code::not_found);
+    auto made = *known;
+    made.details.terms.features = features;
+    keep(db, file_.seals(), next, std::move(made));
+    return {};
   });
 }
 

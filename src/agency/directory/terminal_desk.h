@@ -38,6 +38,8 @@ class terminal_desk {
   // Only who administers the whole office chooses the administrator, having checked their role. The
   // caller updates the dispatcher. Refusals: not_allowed, unknown_account (user).
   result<change> assign(agency::terminal_id, assignees, editor const&);
+  // What the terminal's program declares. The caller updates the dispatcher.
+  result<void> set_features(agency::terminal_id, agency::feature_set);
   // Ends its secret and frees its PID. The caller has retired it at the dispatcher.
   result<change> remove(agency::terminal_id, editor const&);
 

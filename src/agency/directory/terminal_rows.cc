@@ -48,7 +48,7 @@ agency::office_no terminal_office_at(sql::statement const& row, int column) {
 agency::terminal_terms terms_at(sql::statement const& row, int column) {
   return {.office = terminal_office_at(row, column),
           .group = value_at<agency::terminal_group>(row, column + 1),
-          .types = value_at<std::uint8_t>(row, column + 2),
+          .types = value_at<std::uint16_t>(row, column + 2),
           .slots = value_at<std::uint8_t>(row, column + 3),
           .queue_max = value_at<std::uint8_t>(row, column + 4),
           .weight = value_at<std::uint8_t>(row, column + 5),
@@ -88,12 +88,13 @@ terminal_book load_terminals(sql::connection& db, cipher const& seals) {
       "SELECT id, pid, terminals.name, kind, remark, coalesce(terminal_groups.name, ''), addresses,"
       " office, coalesce(grp, 0), types, slots, queue_max, weight, mode, is_simple,"
       " secret, old_secret, old_secret_until, secret_made_at,"
-      " invitation, invitation_until, created_at, assigned_administrator, assigned_user"
-      " FROM terminals LEFT JOIN terminal_groups ON grp = number");
+      " invitation, invitation_until, created_at, assigned_administrator, assigned_user,"
+      " features FROM terminals LEFT JOIN terminal_groups ON grp = number");
   while (rows.step()) {
     auto const id = value_at<agency::terminal_id>(rows, 0);
     auto terms = terms_at(rows, 7);
     terms.assigned = {value_at<account_id>(rows, 22), value_at<account_id>(rows, 23)};
+    terms.features = value_at<std::uint16_t>(rows, 24);
     out.put({.id = id,
              .details = {.pid = value_at<std::string>(rows, 1),
                          .name = value_at<std::string>(rows, 2),
@@ -151,7 +152,8 @@ void store(sql::connection& db, cipher const& seals, terminal const& t) {
       "INSERT INTO terminals (id, office, pid, name, kind, remark, grp, types, slots, queue_max,"
       " weight, mode, addresses, secret, old_secret, old_secret_until, secret_made_at,"
       " invitation, invitation_until, created_at, is_simple, assigned_administrator,"
-      " assigned_user) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+      " assigned_user, features)"
+      " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
       " ON CONFLICT (id) DO UPDATE SET office = excluded.office, pid = excluded.pid,"
       " name = excluded.name, kind = excluded.kind, remark = excluded.remark,"
       " grp = excluded.grp, types = excluded.types, slots = excluded.slots,"
@@ -161,13 +163,13 @@ void store(sql::connection& db, cipher const& seals, terminal const& t) {
       " secret_made_at = excluded.secret_made_at, invitation = excluded.invitation,"
       " invitation_until = excluded.invitation_until, is_simple = excluded.is_simple,"
       " assigned_administrator = excluded.assigned_administrator,"
-      " assigned_user = excluded.assigned_user",
+      " assigned_user = excluded.assigned_user, features = excluded.features",
       t.id, terms.office.text(), pid, name, kind, seals.seal(remark, terminal_remark(t.id)),
       has_group ? std::optional{terms.group} : std::nullopt, terms.types.to_ulong(), terms.slots,
       terms.queue_max, terms.weight, terms.mode, words_of(addresses.texts()), t.secret.current,
       t.secret.previous, t.secret.previous_until, t.secret.made_at, t.invitation,
       t.invitation_until, t.created_at, terms.is_simple, terms.assigned.administrator,
-      terms.assigned.user);
+      terms.assigned.user, terms.features.to_ulong());
 }
 
 agency::terminal_group group_number(sql::connection& db, std::string const& name) {

@@ -82,7 +82,7 @@ void nothing_was_done(
     return;
   }
   // Nobody pays twice because a terminal was mistaken.
-  if (why == not_now && row.wish().type == task_type::issue_ticket) {
+  if (why == not_now && holds_fare(row.wish().type)) {
     out.push_back(task_released{.task = row.id(),
                                 .why = why,
                                 .now = task_state::uncertain,

@@ -59,8 +59,7 @@ decision not_counted(book const& b, task_row const& row, report_task const& said
 
 // Charging less would give tickets away, and charging more is not what the user agreed to.
 bool has_unclear_fare(task_row const& row, report_task const& said) {
-  return row.wish().type == task_type::issue_ticket &&
-         (said.is_fare_missing || said.fare > row.wish().fare_most);
+  return holds_fare(row.wish().type) && (said.is_fare_missing || said.fare > row.wish().fare_most);
 }
 
 task_ended done_as(task_row const& row, report_task const& said) {
@@ -75,7 +74,7 @@ task_ended done_as(task_row const& row, report_task const& said) {
 // Who finds tickets there says that it failed. They may be those of this very task: somebody had
 // begun it, and was not heard again.
 bool may_have_own_tickets(task_row const& row) {
-  return row.wish().type == task_type::issue_ticket &&
+  return holds_fare(row.wish().type) &&
          (row.attempts > 1 || (row.late.count > 0 && row.late.says == outcome::done));
 }
 

@@ -23,8 +23,7 @@ bool is_paid_for(book const& b, task_row const& row, settle_task const& asked) {
 
 // What tickets did cost is taken once for a booking.
 result<task_ended> done_as(book const& b, task_row const& row, settle_task const& asked) {
-  auto const may_exceed_hold =
-      row.wish().type == task_type::issue_ticket && asked.staff != account_id{};
+  auto const may_exceed_hold = holds_fare(row.wish().type) && asked.staff != account_id{};
   if (asked.fare < fine_units{} ||
       asked.fare > (may_exceed_hold ? kAmountMax : row.wish().fare_most)) {
     return refuse(refusal_code::invalid_field, "fare");

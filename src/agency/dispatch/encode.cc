@@ -39,6 +39,7 @@ void put_event(wire::Event& out, task_accepted const& e) {
   to.set_part_of(number(e.part_of.value_or(task_id{})));
   to.set_parts(e.parts);
   to.set_is_charged_always(wish.is_charged_always);
+  to.set_needs(static_cast<std::uint32_t>(wish.needs.to_ulong()));
 }
 
 void put_event(wire::Event& out, task_assigned const& e) {
@@ -117,6 +118,7 @@ void put_event(wire::Event& out, terminal_put const& e) {
   to.set_is_simple(e.terms.is_simple);
   to.set_assigned_administrator(number(e.terms.assigned.administrator));
   to.set_assigned_user(number(e.terms.assigned.user));
+  to.set_features(static_cast<std::uint32_t>(e.terms.features.to_ulong()));
 }
 
 void put_event(wire::Event& out, terminal_seen const& e) {

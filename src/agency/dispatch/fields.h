@@ -29,6 +29,8 @@ constexpr auto kSnapshotFormat = std::uint8_t{2};
 constexpr auto kSnapshotFormatWithSimple = std::uint8_t{3};
 // The same, followed by the assignments of terminals. Written only if there are any.
 constexpr auto kSnapshotFormatWithAssignments = std::uint8_t{4};
+// The same, followed by the features of terminals and the needs of tasks. Only if there are any.
+constexpr auto kSnapshotFormatWithFeatures = std::uint8_t{5};
 
 class field_writer {
  public:

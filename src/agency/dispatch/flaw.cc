@@ -113,7 +113,7 @@ flaw_text money_flaw(task_row const& row) {
   if (row.held != fine_units{}) return "is over and has a hold";
   auto const fee = row.owes_fee(row.state) ? row.wish().fee : fine_units{};
   if (row.state != task_state::done && row.captured > fee) return "was charged for nothing";
-  if (row.captured > price && row.wish().type != task_type::issue_ticket) {
+  if (row.captured > price && !holds_fare(row.wish().type)) {
     return "was charged more than was held";
   }
   if (row.captured < fee) return "was not charged";

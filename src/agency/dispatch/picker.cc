@@ -97,14 +97,13 @@ std::optional<turn> picker::first_in_line() const {
     return std::nullopt;
   }
   return line_->first(
-      doors_, terminal_.terms.types, kLooks + gone_.size(),
+      doors_, with_implied_types(terminal_.terms.types), kLooks + gone_.size(),
       [this](account_id user, std::uint64_t turn) { return turn_of(user, turn); },
       [this](waiting_task const& task) {
-        return !is_gone(task.task) &&
-               (terminal_.office_assignees->empty() ||
-                terminal_.serves(book_.tasks.find(task.task)->wish().user)) &&
-               (task.shunned != terminal_.id ||
-                !another_could(book_, errand_of(*book_.tasks.find(task.task))));
+        auto const& row = *book_.tasks.find(task.task);
+        return !is_gone(task.task) && terminal_.terms.has_features(row.wish().needs) &&
+               (terminal_.office_assignees->empty() || terminal_.serves(row.wish().user)) &&
+               (task.shunned != terminal_.id || !another_could(book_, errand_of(row)));
       });
 }
 

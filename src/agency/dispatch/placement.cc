@@ -17,7 +17,7 @@ bool may_work_there(terminal_row const& terminal, errand const& e) {
 }
 
 bool is_capable(terminal_row const& terminal, errand const& e) {
-  if (!terminal.serves(e.wish.user)) return false;
+  if (!terminal.serves(e.wish.user) || !terminal.terms.has_features(e.wish.needs)) return false;
   return terminal.can_do(e.wish.type) && !(terminal.terms.is_simple && e.mode == task_mode::verify);
 }
 
@@ -66,7 +66,7 @@ std::uint64_t score(terminal_row const& terminal, accept_task const& wish) {
       return terminal.load();
     case strategy::load_balance: {
       // At most 117 tasks, an hour each, four times that if all fails: far below 64 bits.
-      auto const known = std::uint64_t{terminal.pace[std::to_underlying(wish.type)]};
+      auto const known = std::uint64_t{terminal.pace[pace_index(wish.type)]};
       auto const pace = known == 0 ? kUnknownPace : known;
       return (terminal.load() + 1) * pace * (1'024 + 3 * std::uint64_t{terminal.failing}) * 100 /
              terminal.terms.weight;

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <bitset>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "agency/dispatch/ids.h"
@@ -18,8 +20,35 @@ enum class task_type : std::uint8_t {
   issue_ticket,
   extract_ticket_no,
   authorize_pnr,
+  change_ticket,
 };
 constexpr auto kTaskTypes = int{kEnumCount<task_type>};
+
+// The types that a stored choice of types allows. Whoever may issue tickets may change them, so
+// that a choice from before there were changes allows them too.
+inline std::bitset<kTaskTypes> with_implied_types(std::bitset<kTaskTypes> chosen) {
+  if (chosen[std::to_underlying(task_type::issue_ticket)]) {
+    chosen.set(std::to_underlying(task_type::change_ticket));
+  }
+  return chosen;
+}
+
+// Whether a task holds money for a fare besides its fee.
+constexpr bool holds_fare(task_type type) {
+  return type == task_type::issue_ticket || type == task_type::change_ticket;
+}
+
+// An addition to the terminal protocol. A task that needs one goes only to terminals that have
+// declared it: any other would ignore parameters, or not know the type.
+enum class terminal_feature : std::uint8_t {
+  booking_options,  // the fare product, promo code, passenger types and extras of a rail booking
+  change_ticket,
+};
+using feature_set = std::bitset<kEnumCount<terminal_feature>>;
+
+inline feature_set feature_set_of(terminal_feature one) {
+  return feature_set{}.set(std::to_underlying(one));
+}
 
 // What may be done again when nobody knows whether it was done: reads at once, anything else only
 // after somebody looked (task_mode::verify).

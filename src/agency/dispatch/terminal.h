@@ -42,7 +42,10 @@ struct terminal_terms {
   // goes to a person.
   bool is_simple = false;
   terminal_assignment assigned{};
+  feature_set features{};  // as its program declared when it last registered
   friend bool operator==(terminal_terms const&, terminal_terms const&) = default;
+
+  bool has_features(feature_set needed) const { return (needed & ~features).none(); }
 };
 
 }  // namespace chepiao::agency

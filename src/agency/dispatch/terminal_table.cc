@@ -40,7 +40,7 @@ void stand(rota& list,
 void terminal_row::note_success(task_type type, milliseconds took) {
   auto const latest =
       static_cast<std::uint32_t>(std::clamp(took.count(), std::int64_t{1}, kPaceMax));
-  auto& known = pace[std::to_underlying(type)];
+  auto& known = pace[pace_index(type)];
   known = known == 0 ? latest : std::max(1U, moving_average(known, latest));
   failing = moving_average(failing, 0);
   ++done;

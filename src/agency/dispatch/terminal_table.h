@@ -21,6 +21,11 @@ namespace chepiao::agency {
 // and its id.
 using preference = std::tuple<std::uint64_t, std::uint64_t, terminal_id>;
 
+// Changes are timed together with ticketing, because snapshots have a fixed number of timings.
+constexpr std::size_t pace_index(task_type type) {
+  return std::to_underlying(type == task_type::change_ticket ? task_type::issue_ticket : type);
+}
+
 struct terminal_row {
   terminal_id id{};
   terminal_terms terms;
@@ -31,8 +36,8 @@ struct terminal_row {
   std::uint64_t done = 0;
   std::uint64_t failed = 0;
   std::uint32_t failing = 0;  // how much of late, of 1,024
-  std::array<std::uint32_t, kTaskTypes>
-      pace{};          // milliseconds that a task takes of late; 0: unknown
+  // Milliseconds that a task takes of late, by pace_index(); 0: unknown.
+  std::array<std::uint32_t, std::to_underlying(task_type::authorize_pnr) + 1> pace{};
   instant heard_at{};  // not saved; in the future while a simple terminal is at work
   // Where it stands in the rotas of its office.
   std::optional<preference> in_turns{};
@@ -48,7 +53,9 @@ struct terminal_row {
   }
   // Would begin another task at once.
   bool is_free() const { return has_room() && load() < terms.slots; }
-  bool can_do(task_type type) const { return terms.types[std::to_underlying(type)]; }
+  bool can_do(task_type type) const {
+    return with_implied_types(terms.types)[std::to_underlying(type)];
+  }
   bool serves(account_id user) const {
     return terms.assigned.serves(user, office_assignees->contains(user));
   }

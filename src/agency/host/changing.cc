@@ -93,7 +93,8 @@ answer do_change(turn const& t, Change request) {
   if (cost && !request.quoted) request.quoted = quoted_of(t, *cost);
   // Also if the quote was refused: it may have been this request that did it.
   auto const new_order = request.new_order;
-  auto const key = command_key(t.name_of("TRI", to_text(new_order)), meaning_of_change(t.work()));
+  auto const name = t.name_of("TRI", to_text(new_order));  // the key only refers to it
+  auto const key = command_key(name, meaning_of_change(t.work()));
   auto const done = submit(t.with, key, std::move(request));
   if (!done) return no(done.error());
   if (auto const paid = pay_or_withdraw(t, saved, done->order.order); !paid) {

@@ -48,8 +48,13 @@ std::string_view suffix_of(person const& who) {
   std::unreachable();
 }
 
-// The code of the passenger's type, where the name's suffix does not tell it.
-std::string type_note(draft const& work, std::size_t person) {
+// The code of the passenger's type, where the name's suffix does not tell it, or that a disruption
+// has taken their ticket.
+std::string name_note(draft const& work, std::size_t person) {
+  if (work.booked && work.booked->status == order_status::ticketed &&
+      work.booked->live_tickets_of(person).empty()) {
+    return " (NO TICKET)";
+  }
   auto code = work.text.people[person].chosen_type;
   for (auto const& each :
        work.booked ? work.booked->live_tickets_of(person) : std::vector<pnr_ticket>{}) {
@@ -93,7 +98,7 @@ class element_list {
   void add_people() {
     for (auto const i : travelling(work_)) {
       auto const& who = work_.text.people[i];
-      add(element_kind::person, i, who.name + std::string{suffix_of(who)} + type_note(work_, i));
+      add(element_kind::person, i, who.name + std::string{suffix_of(who)} + name_note(work_, i));
     }
   }
   void add_journeys() {
@@ -103,7 +108,10 @@ class element_list {
       if (auto const seats = all[i].seats(); !seats.empty()) {
         text += fmt::format("  E  {}", fmt::join(seats, " "));
       }
-      if (!all[i].product.empty()) text += "  FB:" + upper_case(all[i].product);
+      if (auto const& fare = all[i].product;
+          !fare.empty() && fare != t_.with.rules.products->default_fare().name.code) {
+        text += "  FB:" + upper_case(fare);
+      }
       add(element_kind::journey, i, std::move(text));
     }
   }
@@ -280,7 +288,11 @@ std::vector<std::size_t> travelling(draft const& work) {
   if (!work.booked || work.booked->tickets.empty()) {
     return out;
   }
-  auto const has_left = [&](std::size_t i) { return work.booked->live_tickets_of(i).empty(); };
+  auto const has_left = [&](std::size_t i) {
+    return std::ranges::none_of(work.booked->tickets, [&](pnr_ticket const& each) {
+      return each.person == i && each.is_changeable();
+    });
+  };
   if (!std::ranges::all_of(out, has_left)) {
     std::erase_if(out, has_left);
   }

@@ -23,6 +23,8 @@ std::string name_of(agency::task_type type, wording const& w) {
       return w.in("提取票号", "Look up tickets");
     case authorize_pnr:
       return w.in("授权 PNR", "Authorisation");
+    case change_ticket:
+      return w.in("改签", "Ticket change");
   }
   return {};
 }

@@ -122,6 +122,7 @@ result<void> only_air_parameters(task_type type, air_fields const& fields) {
     case task_type::cancel_pnr:
     case task_type::extract_ticket_no:
     case task_type::authorize_pnr:
+    case task_type::change_ticket:
       break;
   }
   return fields.only({"kind", "office", "extra", "pnr"});

@@ -21,6 +21,12 @@ inline constexpr auto segment_order =
     invalid("日期不能早于上一程", "The date cannot be before that of the previous segment");
 inline constexpr auto train_of_other_type =
     invalid("该车次不属于所选的车次类型", "This train is not of the chosen types");
+inline constexpr auto offer_code_shape =
+    invalid("代码应为 1 至 32 位字母、数字、- 或 _", "A code has 1 to 32 letters, digits, - or _");
+inline constexpr auto segment_number =
+    invalid("应为行程的序号，1 至 16", "Use the number of a segment, from 1 to 16");
+inline constexpr auto infant_alone =
+    invalid("不占座的婴儿须与其他旅客同行", "An infant on a lap needs another passenger");
 inline constexpr auto not_born_yet =
     invalid("出生日期不能晚于今天", "A date of birth cannot be in the future");
 inline constexpr auto airline_shape =

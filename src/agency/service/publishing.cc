@@ -10,10 +10,13 @@
 #include "agency/service/air_fields.h"
 #include "agency/service/callback_address.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/monthly_volume.h"
 #include "agency/service/office_choice.h"
+#include "agency/service/reported_amount.h"
 #include "agency/service/task_dates.h"
 #include "agency/service/task_permission.h"
+#include "agency/service/terminal_features.h"
 #include "catalog/fare/refusals.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/text/json_members.h"
@@ -107,6 +110,7 @@ std::optional<agency::fine_units> fare_told(agency_cloud& all,
   auto const told = parse_object(all.tasks.tasks().result_part(booking.id, 0));
   if (!told) return std::nullopt;
   if (kind == offices::office_kind::rail) return offices::amount_in(string_at(*told, "fare"));
+  if (agency::names_other_currency(*told, agency::ledger_currency(all))) return std::nullopt;
   auto const fare = offices::amount_in(air_fields{*told, ""}.text("fare"));
   return fare && *fare > agency::fine_units{} ? fare : std::nullopt;
 }
@@ -115,10 +119,13 @@ std::optional<agency::fine_units> fare_told(agency_cloud& all,
 result<agency::fine_units> fare_most_of(agency_cloud& all,
                                         task_order const& order,
                                         office_choice const& choice) {
-  if (order.type != task_type::issue_ticket) {
+  if (!agency::holds_fare(order.type)) {
     return agency::fine_units{};
   }
   auto most = order.fare_most ? order.fare_most : choice.parameters.fare_most;
+  if (order.type == task_type::change_ticket) {
+    return most.value_or(agency::fine_units{});
+  }
   if (choice.kind == offices::office_kind::air && most == agency::fine_units{}) {
     most.reset();  // or the payer could switch off the billing of a known fare
   }
@@ -135,7 +142,7 @@ result<agency::fine_units> fare_most_of(agency_cloud& all,
 
 bool may_have_done(access_control const& access, offices::member const& who, task_type type) {
   return who.may_publish(type) &&
-         (who.is_granted || access.may(who.account, agency::task_permission(type), who.where));
+         (who.is_granted || agency::roles_allow(access, who.account, type, who.where));
 }
 
 result<bureau::publication> draw_up(agency_cloud& all, account_id user, task_order const& order) {
@@ -149,10 +156,14 @@ result<bureau::publication> draw_up(agency_cloud& all, account_id user, task_ord
   auto const price =
       TRY(price_of(all, *records, {.user = user, .type = order.type, .office = office, .at = now}));
   auto const fare_most = TRY(fare_most_of(all, order, choice));
-  if (order.type == task_type::issue_ticket && choice.parameters.pnr) {
+  if (agency::holds_fare(order.type) && choice.parameters.pnr) {
     TRY(all.fares.check_may_ticket(user, *choice.parameters.pnr));
   }
+  if (choice.kind == offices::office_kind::rail && fare_most > agency::fine_units{}) {
+    TRY(agency::check_catalog_currency(all));
+  }
   auto target = TRY(target_of(*records, user, order, std::move(theirs)));
+  TRY(agency::check_terminal_features(all, user, target, choice.parameters.needs));
   auto const strategy = offices::strategy_for(*records, who.where, target.offices);
   auto const& settings = *records->settings;
   auto out = bureau::publication{.parameters = choice.parameters.text,
@@ -171,7 +182,8 @@ result<bureau::publication> draw_up(agency_cloud& all, account_id user, task_ord
               .fare_most = fare_most,
               .deadline = now + seconds{settings.value(offices::setting::deadline, who.where)},
               .attempts_max =
-                  static_cast<std::uint8_t>(settings.value(offices::setting::attempts, who.where))};
+                  static_cast<std::uint8_t>(settings.value(offices::setting::attempts, who.where)),
+              .needs = choice.parameters.needs};
   return out;
 }
 

@@ -9,6 +9,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/service/air_reasons.h"
+#include "agency/service/rail_options.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/personal_text.h"
 #include "platform/base/service_day.h"
@@ -33,6 +34,9 @@ enum class shape : std::uint8_t {
   office,
   passengers,
   amount,
+  surcharge,
+  code,
+  segment,
   contact,
   train_types
 };
@@ -50,6 +54,7 @@ constexpr auto kPnr = parameter{"pnr", shape::pnr};
 constexpr auto kPassengers = parameter{"passengers", shape::passengers};
 constexpr auto kTypesOfTrain = parameter{"trainTypes", shape::train_types, false};
 constexpr auto kMaxFare = parameter{"maxFare", shape::amount, false};
+constexpr auto kProduct = parameter{"product", shape::code, false};
 // Which of the user's offices does it.
 constexpr auto kOffice = parameter{"office", shape::office, false};
 
@@ -69,7 +74,20 @@ constexpr auto kBook = std::array{kFrom,
                                   kTypesOfTrain,
                                   kPassengers,
                                   parameter{"contact", shape::contact, false},
+                                  kProduct,
+                                  parameter{"promoCode", shape::code, false},
                                   kOffice};
+constexpr auto kChange = std::array{kPnr,
+                                    kFrom,
+                                    kTo,
+                                    kDate,
+                                    parameter{"train"},
+                                    parameter{"class"},
+                                    kProduct,
+                                    parameter{"passengers", shape::passengers, false},
+                                    parameter{"segment", shape::segment, false},
+                                    parameter{"maxFare", shape::surcharge, false},
+                                    kOffice};
 constexpr auto kOfBooking = std::array{kPnr, kOffice};
 constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
 constexpr auto kTicket = std::array{kPnr, kMaxFare, kOffice};
@@ -87,6 +105,8 @@ std::span<parameter const> parameters_of(agency::task_type type) {
       return kTicket;
     case agency::task_type::authorize_pnr:
       return kAuthorize;
+    case agency::task_type::change_ticket:
+      return kChange;
     case agency::task_type::extract_pnr:
     case agency::task_type::cancel_pnr:
     case agency::task_type::extract_ticket_no:
@@ -114,23 +134,29 @@ bool fits(shape wanted, std::string_view text) {
       return agency::locator::parse_rail(text).has_value();
     case shape::office:
       return agency::office_no::parse(text).has_value();
-    case shape::amount: {
-      auto const amount = offices::amount_in(text);
-      return amount && *amount > agency::fine_units{};
-    }
+    case shape::amount:
+      return offices::amount_in(text) > agency::fine_units{};
+    case shape::surcharge:
+      return offices::amount_in(text) >= agency::fine_units{};
     case shape::train_types:
       return std::ranges::all_of(text, [](char c) { return is_upper(c) || c == '0'; });
     case shape::text:
     case shape::passengers:
+    case shape::code:
+    case shape::segment:
     case shape::contact:
       break;
   }
   return true;
 }
 
-result<boost::json::value> read_passenger(boost::json::value const& given, std::string path) {
+result<boost::json::value> read_passenger(agency::task_type type,
+                                          boost::json::value const& given,
+                                          std::string path) {
   auto const fields = TRY(json_fields::of(given, std::move(path)));
-  TRY(fields.only({"name", "idNo", "idType"}));
+  TRY(type == agency::task_type::book_pnr
+          ? fields.only({"name", "idNo", "idType", "type", "extras"})
+          : fields.only({"name", "idNo", "idType"}));
   auto const name = TRY(personal_text(fields, "name"));
   auto out = boost::json::object{{"name", TRY(normal_name(name, fields.path_of("name")))}};
   for (auto const* optional : {"idNo", "idType"}) {
@@ -140,15 +166,17 @@ result<boost::json::value> read_passenger(boost::json::value const& given, std::
       out[optional] = TRY(normal_line(compact_number(typed), fields.path_of(optional)));
     }
   }
+  TRY(read_passenger_options(fields, out));
   return out;
 }
 
-result<boost::json::value> read_passengers(json_fields const& fields) {
+result<boost::json::value> read_passengers(agency::task_type type, json_fields const& fields) {
   auto const* const list = TRY(fields.list("passengers", 1, kPassengersMax));
   auto out = boost::json::array{};
   for (auto i = std::size_t{0}; i < list->size(); ++i) {
-    out.push_back(TRY(read_passenger((*list)[i], path_in(fields.path_of("passengers"), i))));
+    out.push_back(TRY(read_passenger(type, (*list)[i], path_in(fields.path_of("passengers"), i))));
   }
+  TRY(put_infants_last(out, fields.path_of("passengers")));
   return out;
 }
 
@@ -169,9 +197,27 @@ void note(task_parameters& order, parameter const& which, std::string_view text)
     order.pnr = agency::locator::parse_rail(text);
   } else if (which.is == shape::office && !which.is_needed) {
     order.office = agency::office_no::parse(text);
-  } else if (which.is == shape::amount) {
+  } else if (which.is == shape::amount || which.is == shape::surcharge) {
     order.fare_most = offices::amount_in(text);
   }
+}
+
+// The normal form of one parameter.
+result<boost::json::value> read_rail_parameter(agency::task_type type,
+                                               parameter const& which,
+                                               boost::json::object const& given,
+                                               json_fields const& fields) {
+  auto const path = fields.path_of(which.name);
+  if (which.is == shape::passengers) return read_passengers(type, fields);
+  if (which.is == shape::code) return read_offer_code(given.at(which.name), path);
+  if (which.is == shape::segment) return read_segment_number(given.at(which.name), path);
+  if (which.is == shape::contact) {
+    auto const typed = TRY(personal_text(fields, which.name));
+    return boost::json::value(TRY(normal_line(half_width(typed), path)));
+  }
+  auto const text = TRY(fields.text(which.name, kTextMax));
+  if (!fits(which.is, text)) return refuse(refusal_code::invalid_field, path);
+  return boost::json::value(text);
 }
 
 }  // namespace
@@ -188,20 +234,8 @@ result<task_parameters> read_rail_parameters(agency::task_type type,
     if (!each.is_needed && !fields.has(each.name)) {
       continue;
     }
-    if (each.is == shape::passengers) {
-      written[each.name] = TRY(read_passengers(fields));
-      continue;
-    }
-    if (each.is == shape::contact) {
-      auto const typed = TRY(personal_text(fields, each.name));
-      written[each.name] = TRY(normal_line(half_width(typed), fields.path_of(each.name)));
-      continue;
-    }
-    auto const text = TRY(fields.text(each.name, kTextMax));
-    if (!fits(each.is, text)) {
-      return refuse(refusal_code::invalid_field, fields.path_of(each.name));
-    }
-    written[each.name] = text;
+    written[each.name] = TRY(read_rail_parameter(type, each, given, fields));
+    auto const text = string_at(written, each.name);
     note(out, each, text);
     if (each.is == shape::day) {
       out.departures.push_back({.field = fields.path_of(each.name), .date = std::string{text}});
@@ -210,6 +244,7 @@ result<task_parameters> read_rail_parameters(agency::task_type type,
   if (!has_type(string_at(written, "train"), string_at(written, "trainTypes"))) {
     return refuse_field(field_reason::train_of_other_type, fields.path_of("train"));
   }
+  out.needs = features_needed(type, written);
   out.text = boost::json::serialize(written);
   return out;
 }

@@ -16,6 +16,7 @@
 #include "agency/service/outcome.h"
 #include "agency/service/reported_amount.h"
 #include "platform/base/await_result.h"
+#include "platform/text/json_members.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao::api::cloud {
@@ -36,18 +37,27 @@ boost::json::value decoded_result(std::string_view text) {
   return result.is_string() ? result_in(result.get_string()) : result;
 }
 
-agency::fine_units refund_in_result(std::string_view text) {
-  return agency::reported_amount(decoded_result(text), "refund").value_or(agency::fine_units{});
+agency::fine_units refund_in_result(std::string_view text, currency ledger) {
+  auto const result = decoded_result(text);
+  if (agency::names_other_currency(result, ledger)) return {};
+  return agency::reported_amount(result, "refund").value_or(agency::fine_units{});
 }
 
 // What the report itself says of its tickets counts before its result.
-void complete_from_result(bureau::task_report& said) {
+void complete_from_result(bureau::task_report& said, currency ledger) {
+  auto const result = decoded_result(said.result);
   auto inner = agency::report_task{.is_fare_missing = true};
-  agency::read_reported_tickets(decoded_result(said.result), inner);
+  agency::read_reported_tickets(result, inner);
   said.what.tickets = said.what.tickets > 0 ? said.what.tickets : inner.tickets;
   if (said.what.is_fare_missing) {
     said.what.fare = inner.fare;
     said.what.is_fare_missing = inner.is_fare_missing;
+  }
+  // Staff enter a fare that the terminal has not converted.
+  if (!inner.is_fare_missing && said.what.fare == inner.fare &&
+      agency::names_other_currency(result, ledger)) {
+    said.what.fare = {};
+    said.what.is_fare_missing = true;
   }
 }
 
@@ -142,18 +152,54 @@ result<void> task_fares::correct_ticketing(bureau::task_row const& task,
   return {};
 }
 
-result<void> task_fares::correct_refund(bureau::task_row const& task, bureau::task_report& said) {
-  TRY(credit_refunds(all_));
-  auto const ticketed = all_.tasks.tasks().list({.states = {agency::task_state::done},
-                                                 .types = {agency::task_type::issue_ticket},
-                                                 .office = task.office,
-                                                 .pnr = task.pnr},
-                                                {.limit = 1});
-  if (ticketed.rows.empty() || !all_.tasks.fares().buyer_of(ticketed.rows.front().id)) {
-    return {};
+// Nothing for a booking at another host, of which only the terminal knows.
+result<std::optional<agency::fine_units>> task_fares::surcharge_of(bureau::task_row const& change) {
+  if (auto const paid = TRY(paid_by(change))) {
+    return paid->amount;
   }
-  auto const credited =
-      all_.tasks.fares().refunded(ticketed.rows.front().id, task.started_at.value_or(task.since));
+  auto const origin = all_.host_sessions.origin_of(*change.pnr);
+  return origin && origin->office == change.office ? std::optional{agency::fine_units{}}
+                                                   : std::nullopt;
+}
+
+result<void> task_fares::correct_change(bureau::task_row const& task, bureau::task_report& said) {
+  using enum agency::report_task::outcome;
+  said.what.tickets = 0;  // they replace tickets that have been counted
+  if (auto const surcharge = TRY(surcharge_of(task))) {
+    if (*surcharge > agency::fine_units{} && said.what.says != done) {
+      said.what.says = done;
+      said.result = boost::json::serialize(boost::json::object{{"pnr", task.pnr->text()}});
+      said.uploaded.reset();
+      said.error.clear();
+    }
+    said.what.fare = *surcharge;
+    said.what.is_fare_missing = false;
+    // A terminal that only verified has not seen the price.
+    if (auto fields = parse_object(said.result); fields && said.what.says == done) {
+      fields->emplace("to_pay", offices::to_text(*surcharge));
+      said.result = boost::json::serialize(*fields);
+    }
+  }
+  said.refund = refund_in_result(said.result, agency::ledger_currency(all_));
+  return correct_refund(task, said);
+}
+
+result<void> task_fares::correct_refund(bureau::task_row const& task, bureau::task_report& said) {
+  constexpr auto kPaymentsMax = std::size_t{100};
+  TRY(credit_refunds(all_));
+  auto const paying = all_.tasks.tasks().list(
+      {.states = {agency::task_state::done},
+       .types = {agency::task_type::issue_ticket, agency::task_type::change_ticket},
+       .office = task.office,
+       .pnr = task.pnr},
+      {.limit = kPaymentsMax});
+  auto credited = agency::fine_units{};
+  for (auto const& each : paying.rows) {
+    if (all_.tasks.fares().buyer_of(each.id)) {
+      credited =
+          credited + all_.tasks.fares().refunded(each.id, task.started_at.value_or(task.since));
+    }
+  }
   // Another cancellation of the same booking may have run meanwhile.
   said.refund_at_host =
       said.refund > agency::fine_units{} ? std::min(said.refund, credited) : credited;
@@ -164,10 +210,10 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
   auto const task = all_.tasks.tasks().find(said.what.task);
   auto held = std::unique_lock<std::mutex>{};
   auto corrected = result<void>{};
-  if (task && task->type == agency::task_type::issue_ticket) {
-    complete_from_result(said);
+  if (task && agency::holds_fare(task->type)) {
+    complete_from_result(said, agency::ledger_currency(all_));
   } else if (task && is_cancellation(task->type)) {
-    said.refund = refund_in_result(said.result);
+    said.refund = refund_in_result(said.result, agency::ledger_currency(all_));
   }
   if (task && is_flight(all_, *task)) {
     if (task->fare_most == agency::fine_units{} &&
@@ -178,6 +224,9 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
   } else if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
     held = lock(*task->pnr);
     corrected = correct_ticketing(*task, said);
+  } else if (task && task->pnr && task->type == agency::task_type::change_ticket) {
+    held = lock(*task->pnr);
+    corrected = correct_change(*task, said);
   } else if (task && task->pnr && is_cancellation(task->type)) {
     corrected = correct_refund(*task, said);
   }
@@ -191,32 +240,49 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
       [&](auto done) { all_.tasks.terminals().report(std::move(said), std::move(done)); }));
 }
 
+result<void> task_fares::correct_settled_ticketing(bureau::task_row const& task,
+                                                   agency::settle_task& word) {
+  auto const is_done = word.says == agency::settle_task::verdict::was_done;
+  if (auto const paid = TRY(paid_by(task))) {
+    if (!is_done) return refuse(refusal_code::invalid_field, "verdict");
+    word.pnr = task.pnr;
+    word.tickets = paid->tickets;
+    word.fare = paid->amount;
+  } else if (is_done && TRY(is_paid_by_another(task))) {
+    return refuse(refusal_code::not_payable);
+  }
+  return {};
+}
+
+result<void> task_fares::correct_settled_change(bureau::task_row const& task,
+                                                agency::settle_task& word) {
+  word.tickets = 0;
+  if (auto const surcharge = TRY(surcharge_of(task))) {
+    if (*surcharge > agency::fine_units{} && word.says != agency::settle_task::verdict::was_done) {
+      return refuse(refusal_code::invalid_field, "verdict");
+    }
+    word.fare = *surcharge;
+  }
+  return {};
+}
+
 result<void> task_fares::settle(agency::settle_task word,
                                 std::string reason,
                                 agency::fine_units refund,
                                 std::vector<std::string> ticket_numbers) {
   auto const task = all_.tasks.tasks().find(word.task);
   auto held = std::unique_lock<std::mutex>{};
-  if (task && task->pnr && task->type == agency::task_type::issue_ticket &&
-      !is_flight(all_, *task)) {
+  auto const has_fare = task && task->pnr && agency::holds_fare(task->type);
+  if (has_fare && !is_flight(all_, *task)) {
     held = lock(*task->pnr);
-    auto const is_done = word.says == agency::settle_task::verdict::was_done;
-    if (auto const paid = TRY(paid_by(*task))) {
-      if (!is_done) return refuse(refusal_code::invalid_field, "verdict");
-      word.pnr = task->pnr;
-      word.tickets = paid->tickets;
-      word.fare = paid->amount;
-    } else if (is_done && TRY(is_paid_by_another(*task))) {
-      return refuse(refusal_code::not_payable);
-    }
+    TRY(task->type == agency::task_type::change_ticket ? correct_settled_change(*task, word)
+                                                       : correct_settled_ticketing(*task, word));
   }
   TRY(await_result<void>([&](auto tell) {
     all_.tasks.tasks().decide(word, std::move(reason), std::move(tell), refund,
                               std::move(ticket_numbers));
   }));
-  return task && task->pnr && task->type == agency::task_type::issue_ticket
-             ? credit_refunds_since(*task)
-             : result<void>{};
+  return has_fare ? credit_refunds_since(*task) : result<void>{};
 }
 
 // A booking may have been cancelled while its fare was waiting for staff.
@@ -229,7 +295,8 @@ result<void> task_fares::credit_refunds_since(bureau::task_row const& ticketing)
       {.limit = kCancellationsMax});
   for (auto const& each : cancellations.rows | std::views::reverse) {  // oldest first
     if (each.id > ticketing.id) {
-      auto const reported = refund_in_result(all_.tasks.tasks().result_part(each.id, 0));
+      auto const reported = refund_in_result(all_.tasks.tasks().result_part(each.id, 0),
+                                             agency::ledger_currency(all_));
       TRY(await_result<void>([&](auto tell) {
         all_.tasks.fares().credit_late_refund(each.id, reported, std::move(tell));
       }));
@@ -242,7 +309,7 @@ result<void> task_fares::check_may_ticket(account_id user, agency::locator pnr) 
   constexpr auto kInReviewMax = std::size_t{500};
   auto const in_review = [&](bureau::task_filter filter) {
     filter.states = {agency::task_state::manual};
-    filter.types = {agency::task_type::issue_ticket};
+    filter.types = {agency::task_type::issue_ticket, agency::task_type::change_ticket};
     return all_.tasks.tasks().list(filter, {.limit = kInReviewMax}).rows;
   };
   for (auto const& each : in_review({.pnr = pnr})) {

@@ -53,6 +53,10 @@ class task_fares {
   result<std::optional<paid_fare>> paid_by(bureau::task_row const&);
   result<bool> is_paid_by_another(bureau::task_row const&);
   result<void> correct_ticketing(bureau::task_row const&, bureau::task_report&);
+  result<std::optional<agency::fine_units>> surcharge_of(bureau::task_row const& change);
+  result<void> correct_change(bureau::task_row const&, bureau::task_report&);
+  result<void> correct_settled_ticketing(bureau::task_row const&, agency::settle_task&);
+  result<void> correct_settled_change(bureau::task_row const&, agency::settle_task&);
   result<void> correct_refund(bureau::task_row const&, bureau::task_report&);
   result<void> credit_refunds_since(bureau::task_row const& ticketing);
 

@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/task_names.h"
+#include "agency/directory/terminal_refusals.h"
 #include "agency/service/air_fields.h"
 #include "agency/service/air_parameters.h"
 #include "agency/service/exact_json.h"
@@ -44,7 +45,11 @@ result<task_order> read_parameters(agency::task_type type,
                                    boost::json::object const& given,
                                    std::string_view extra,
                                    std::string const& prefix) {
-  auto const kind = TRY(kind_in({given, prefix}));
+  auto kind = TRY(kind_in({given, prefix}));
+  if (type == agency::task_type::change_ticket) {
+    if (kind == office_kind::air) return refuse(refusal_code::change_is_rail_only);
+    kind = office_kind::rail;
+  }
   auto out = task_order{.type = type, .kind = kind, .prefix = prefix};
   if (kind == office_kind::rail) {
     out.rail = TRY(read_rail_parameters(type, given, prefix));

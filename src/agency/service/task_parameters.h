@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "agency/dispatch/ids.h"
+#include "agency/dispatch/task.h"
 
 namespace chepiao::api::cloud {
 
@@ -20,7 +21,8 @@ struct task_parameters {
   std::string text{};  // a JSON object in its normal form
   std::optional<agency::locator> pnr{};
   std::optional<agency::office_no> office{};      // that does the work; none: any of the user's
-  std::optional<agency::fine_units> fare_most{};  // maxFare; only issue_ticket holds money for it
+  std::optional<agency::fine_units> fare_most{};  // maxFare; see agency::holds_fare()
+  agency::feature_set needs{};
   std::vector<task_date> departures{};
   std::vector<task_date> birthdays{};  // by passenger; the date may be empty
 };

@@ -39,7 +39,7 @@ result<api::cloud::task_order> original_order(api::agency_cloud& service,
   if (task.part_of) {  // the other terminals' parts must not run twice
     out.terminals = {task.terminal};
   }
-  if (task.type == task_type::issue_ticket) {
+  if (holds_fare(task.type)) {
     out.fare_most = task.fare_most;
   }
   return out;

@@ -17,7 +17,7 @@ std::string terminal_parameters(std::string_view stored,
   if (fields == nullptr) {
     return boost::json::serialize(parsed);
   }
-  if (type != agency::task_type::issue_ticket) {
+  if (!agency::holds_fare(type)) {
     return std::string{stored};
   }
   if (string_at(*fields, "kind") == "air" && fare_held == agency::fine_units{}) {

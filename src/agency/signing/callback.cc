@@ -7,6 +7,7 @@
 #include <boost/url/parse.hpp>
 #include <boost/url/url_view.hpp>
 
+#include "agency/signing/json_reader.h"
 #include "agency/signing/json_string.h"
 #include "agency/signing/parameters.h"
 #include "platform/crypto/hash.h"
@@ -78,7 +79,9 @@ std::string with_members(std::string_view object, parameters const& more) {
 result<signed_callback> sign_callback(callback const& what,
                                       callback_terms const& with,
                                       instant now) {
-  auto const given = TRY(read_json(what.body));
+  // A task's result may be deeper than a request.
+  constexpr auto kCallbackDepthMax = std::size_t{40};
+  auto const given = TRY(read_json_of_depth(what.body, kCallbackDepthMax));
   for (auto const* ours : {"timestamp", "sign_type", "sign"}) {
     if (given.contains(ours)) {
       return refuse(refusal_code::invalid_field, ours);

@@ -1,3 +1,5 @@
+#include "agency/signing/json_reader.h"
+
 #include <cstdint>
 #include <optional>
 #include <utility>
@@ -134,11 +136,15 @@ bool is_name(std::string_view text) {
 }  // namespace
 
 result<parameters> read_json(std::string_view object) {
+  return read_json_of_depth(object, kDepthMax);
+}
+
+result<parameters> read_json_of_depth(std::string_view object, std::size_t depth_max) {
   if (object.size() > kBodyMax) {
     return refuse(refusal_code::body_too_large);
   }
   auto options = json::parse_options{};
-  options.max_depth = kDepthMax;
+  options.max_depth = depth_max;
   auto parser = json::basic_parser<canonical_writer>{options};
   auto error = json::error_code{};
   auto const read = parser.write_some(false, object.data(), object.size(), error);

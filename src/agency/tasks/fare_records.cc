@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -22,7 +23,7 @@ std::optional<fare_hold> find_fare_hold(writer& w,
                                         agency::locator pnr) {
   for (auto const& lease : w.state().leases_of(terminal)) {
     auto const wish = w.state().find(lease.task).value().what.wish;
-    if (wish.type == agency::task_type::issue_ticket && wish.pnr == pnr &&
+    if (agency::holds_fare(wish.type) && wish.pnr == pnr &&
         lease.mode == agency::task_mode::execute && !tickets_paid_at(w.db(), lease.task, w.now())) {
       return fare_hold{.task = lease.task, .user = wish.user, .limit = wish.fare_most};
     }
@@ -61,6 +62,31 @@ agency::fine_units refunded_in_this_turn(writer const& w, agency::task_id task) 
     }
   }
   return sum;
+}
+
+// The last fare that was paid for a cancellation's booking, followed by the surcharges since.
+std::vector<refundable_fare> payments_at_other_host(sql::connection& db,
+                                                    agency::task_id cancellation) {
+  // The parameters are required so that the absence of a host payment means something: both are
+  // deleted together.
+  auto query = db.prepare(
+      "SELECT paid.id, paid.user, paid.fare_paid, paid.type FROM tasks mine JOIN tasks paid "
+      "INDEXED BY tasks_by_pnr ON paid.pnr = mine.pnr AND paid.office = mine.office "
+      "WHERE mine.id = ?1 AND paid.id <> ?1 AND paid.type IN (?2, ?3) AND paid.fare_paid > 0 "
+      "AND EXISTS (SELECT 1 FROM papers WHERE task = coalesce(paid.part_of, paid.id) AND kind = "
+      "?4) "
+      "AND NOT EXISTS (SELECT 1 FROM papers WHERE task = paid.id AND kind = ?5) "
+      "ORDER BY paid.id DESC LIMIT 100");
+  fill(query, cancellation, agency::task_type::issue_ticket, agency::task_type::change_ticket,
+       paper_kind::parameters, paper_kind::host_payment);
+  auto out = std::vector<refundable_fare>{};
+  auto type = agency::task_type::change_ticket;
+  while (type == agency::task_type::change_ticket && query.step()) {
+    auto& paid = out.emplace_back();
+    read_row(query, paid.task, paid.payer, paid.amount, type);
+  }
+  std::ranges::reverse(out);
+  return out;
 }
 
 }  // namespace
@@ -115,48 +141,45 @@ agency::fine_units fare_records::refunded(agency::task_id task, instant since) c
   return room_.with([&](auto& db) { return sum_of_fare_refunds(db, task, since); });
 }
 
-std::optional<refundable_fare> find_refundable_fare(writer& w, agency::task_id cancellation) {
-  // The parameters are required so that the absence of a host payment means something: both are
-  // deleted together.
-  auto query = w.db().prepare(
-      "SELECT paid.id, paid.user, paid.fare_paid FROM tasks mine JOIN tasks paid "
-      "INDEXED BY tasks_by_pnr ON paid.pnr = mine.pnr AND paid.office = mine.office "
-      "WHERE mine.id = ?1 AND paid.type = ?2 AND paid.fare_paid > 0 "
-      "AND EXISTS (SELECT 1 FROM papers WHERE task = coalesce(paid.part_of, paid.id) AND kind = "
-      "?3) "
-      "AND NOT EXISTS (SELECT 1 FROM papers WHERE task = paid.id AND kind = ?4) "
-      "ORDER BY paid.id DESC LIMIT 1");
-  fill(query, cancellation, agency::task_type::issue_ticket, paper_kind::parameters,
-       paper_kind::host_payment);
-  if (!query.step()) {
-    return std::nullopt;
+std::vector<refundable_fare> find_refundable_fares(writer& w, agency::task_id cancellation) {
+  auto out = payments_at_other_host(w.db(), cancellation);
+  for (auto& each : out) {
+    if (was_refunded_as_a_whole(w.db(), each.task, cancellation)) return {};
+    each.amount = each.amount - refunded_in_this_turn(w, each.task) -
+                  sum_of_fare_refunds(w.db(), each.task, instant{});
   }
-  auto out = refundable_fare{};
-  read_row(query, out.task, out.payer, out.amount);
-  if (was_refunded_as_a_whole(w.db(), out.task, cancellation)) {
-    return std::nullopt;
-  }
-  out.amount = out.amount - refunded_in_this_turn(w, out.task) -
-               sum_of_fare_refunds(w.db(), out.task, instant{});
-  return out.amount > agency::fine_units{} ? std::optional{out} : std::nullopt;
+  return out;
 }
 
 agency::fine_units credit_reported_refund(writer& w,
                                           agency::task_id cancellation,
                                           agency::fine_units reported) {
-  auto const fare = find_refundable_fare(w, cancellation);
-  if (!fare || reported <= agency::fine_units{}) {
-    return {};
+  auto const fares = find_refundable_fares(w, cancellation);
+  auto const refund_of = [&](refundable_fare const& fare, agency::fine_units amount) {
+    auto name = fmt::format("refund reported by {}", std::to_underlying(cancellation));
+    if (fare.task != fares.front().task) {
+      name += fmt::format(" of {}", std::to_underlying(fare.task));
+    }
+    return agency::change_funds{.user = fare.payer,
+                                .why = agency::change_funds::reason::fare_refund,
+                                .amount = amount,
+                                .request = request_digest(account_id{}, name),
+                                .task = fare.task};
+  };
+  auto const was_credited = [&](refundable_fare const& fare) {
+    return is_recorded(w.db(), refund_of(fare, {})).has_value();
+  };
+  auto credited = agency::fine_units{};
+  if (std::ranges::any_of(fares, was_credited)) {
+    return credited;
   }
-  auto const refund = agency::change_funds{
-      .user = fare->payer,
-      .why = agency::change_funds::reason::fare_refund,
-      .amount = std::min(reported, fare->amount),
-      .request = request_digest(
-          account_id{}, fmt::format("refund reported by {}", std::to_underlying(cancellation))),
-      .task = fare->task};
-  auto const is_new = !is_recorded(w.db(), refund).has_value();
-  return is_new && w.carry_out(refund) ? refund.amount : agency::fine_units{};
+  for (auto const& fare : fares) {
+    auto const amount = std::min(reported - credited, fare.amount);
+    if (amount > agency::fine_units{} && w.carry_out(refund_of(fare, amount))) {
+      credited = credited + amount;
+    }
+  }
+  return credited;
 }
 
 }  // namespace chepiao::bureau

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "agency/dispatch/ids.h"
 #include "agency/tasks/told.h"
@@ -20,14 +21,14 @@ class writer;
 // The paper of a reported fare, for tickets that came without one.
 inline constexpr auto kNoFareReported = std::string_view{"none"};
 
-// A running issue_ticket task, whose hold can pay for a booking at this server's host.
+// A running task whose hold can pay for a booking at this server's host.
 struct fare_hold {
   agency::task_id task{};
   account_id user{};
   agency::fine_units limit{};
 };
 
-// The fares of issue_ticket tasks: which task pays for a booking, and what was refunded. Any
+// The fares of tasks: which task pays for a booking, and what was refunded. Any
 // thread; functions that return a value read the disk.
 class fare_records {
  public:
@@ -57,17 +58,18 @@ class fare_records {
   cipher const& seal_;
 };
 
-// What is left to refund of the fare that was paid for a cancellation's booking.
+// What is left to refund of the fare that was paid for a cancellation's booking, and of the
+// surcharges of its changes, oldest first.
 struct refundable_fare {
   agency::task_id task{};
   account_id payer{};
   agency::fine_units amount{};
 };
-std::optional<refundable_fare> find_refundable_fare(writer&, agency::task_id cancellation);
+std::vector<refundable_fare> find_refundable_fares(writer&, agency::task_id cancellation);
 
-// Credits the refund that a terminal of another host reports for a cancellation, to the
-// user who paid for the booking at that office. Returns the amount credited, which is at most what
-// is left of the fare. On the writer's thread, with the books up to date.
+// Credits the refund that a terminal of another host reports for a cancellation or a change, to the
+// users who paid for the booking at that office. Returns the amount credited, which is at most what
+// is left of the fare and of later surcharges. On the writer's thread, with the books up to date.
 agency::fine_units credit_reported_refund(writer&,
                                           agency::task_id cancellation,
                                           agency::fine_units reported);

@@ -62,7 +62,7 @@ result<void> look_at(task_report const& said) {
 bool tells_of_tickets(agency::dispatcher const& state, agency::report_task const& said) {
   auto const task =
       said.says == agency::report_task::outcome::done ? state.find(said.task) : std::nullopt;
-  return task && task->what.wish.type == agency::task_type::issue_ticket;
+  return task && agency::holds_fare(task->what.wish.type);
 }
 
 bool is_task_of_type(agency::dispatcher const& state, agency::task_id id, agency::task_type type) {
@@ -72,18 +72,18 @@ bool is_task_of_type(agency::dispatcher const& state, agency::task_id id, agency
 
 // The result names what was credited, which may be less than the terminal reported.
 void credit_refund(writer& w, task_report& said) {
-  constexpr auto kPerYuan = 10'000;
+  constexpr auto kPerUnit = 10'000;
   auto const credited =
       count(said.refund_at_host + credit_reported_refund(w, said.what.task, said.refund));
   if (credited == 0 && said.refund == agency::fine_units{} &&
-      is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_pnr)) {
-    return;  // most cancelled bookings had no tickets
+      !is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_passenger)) {
+    return;  // most cancelled bookings had no tickets, and most changes refund nothing
   }
   auto failed = boost::system::error_code{};
   auto result = boost::json::parse(said.result.empty() ? "{}" : said.result, failed);
   if (!failed && result.is_object()) {
     result.as_object()["credited"] =
-        fmt::format("{}.{:04}", credited / kPerYuan, credited % kPerYuan);
+        fmt::format("{}.{:04}", credited / kPerUnit, credited % kPerUnit);
     said.result = boost::json::serialize(result);
   }
 }
@@ -97,7 +97,9 @@ void complete_simple_report(agency::dispatcher const& state, agency::report_task
   }
   said.lease = said.lease.value_or(task->simple_lease);
   said.tickets =
-      tells_of_tickets(state, said) ? std::max(said.tickets, std::uint8_t{1}) : std::uint8_t{0};
+      tells_of_tickets(state, said) && task->what.wish.type == agency::task_type::issue_ticket
+          ? std::max(said.tickets, std::uint8_t{1})
+          : std::uint8_t{0};
 }
 
 // On the writer's thread. A task that failed though its terminal found tickets has found those of
@@ -105,12 +107,16 @@ void complete_simple_report(agency::dispatcher const& state, agency::report_task
 result<agency::report_standing> hear(writer& w, task_report& said) {
   complete_simple_report(w.state(), said.what);
   auto const has_tickets = tells_of_tickets(w.state(), said.what);
+  auto const is_change =
+      is_task_of_type(w.state(), said.what.task, agency::task_type::change_ticket);
   auto const has_refund =
       said.what.says == agency::report_task::outcome::done &&
-      (is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_passenger) ||
+      (is_change ||
+       is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_passenger) ||
        is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_pnr));
   if (said.stops_at_fares &&
-      (has_refund || is_task_of_type(w.state(), said.what.task, agency::task_type::issue_ticket))) {
+      (has_refund || is_change ||
+       is_task_of_type(w.state(), said.what.task, agency::task_type::issue_ticket))) {
     return refuse(refusal_code::payment_pending);
   }
   if (has_tickets || has_refund) {

@@ -85,11 +85,21 @@ json::object report_of(handed_task const& task, outcome const& what) {
 agency_server::told<terminal_terms> agency_server::sign_on(program const& with) {
   constexpr auto kVersionMax = std::size_t{32};
   constexpr auto kSystemMax = std::size_t{64};
-  auto const body = json::object{{"version", utf8_prefix(with.version, kVersionMax)},
-                                 {"system", utf8_prefix(with.system, kSystemMax)},
-                                 {"commands", with.commands}};
-  auto const answer = line_.ask(
-      {.target = "/api/v1/agent/register", .body = json::serialize(body), .may_be_left = true});
+  auto body = json::object{{"version", utf8_prefix(with.version, kVersionMax)},
+                           {"system", utf8_prefix(with.system, kSystemMax)},
+                           {"commands", with.commands}};
+  if (!with.features.empty()) {
+    body["features"] = json::array(with.features.begin(), with.features.end());
+  }
+  auto const ask = [&] {
+    return line_.ask(
+        {.target = "/api/v1/agent/register", .body = json::serialize(body), .may_be_left = true});
+  };
+  auto answer = ask();
+  // An older server refuses the field, and has no tasks that need it.
+  if (!answer && answer.error().why == server_no::kind::wrong && body.erase("features") > 0) {
+    answer = ask();
+  }
   if (!answer) return std::unexpected{answer.error()};
   auto const& terms = object_at(*answer, "data");
   auto out = terminal_terms{.office = std::string{string_at(terms, "officeNo")}};

@@ -59,6 +59,7 @@ class agency_server {
     std::string version;
     std::string system;
     std::int64_t commands = 0;  // as in a heartbeat
+    std::vector<std::string> features = {};
   };
   told<terminal_terms> sign_on(program const&);
   // Says that nothing is worked on. Waits up to `wait` for a task.

@@ -81,6 +81,42 @@ condition const* first_that_holds(std::vector<condition> const& all,
   return found == all.end() ? nullptr : &*found;
 }
 
+// In place of the screen of a step that typed nothing.
+screen skipped() {
+  return {.text = {}, .code = {}};
+}
+
+bool applies(step const& what, command_words const& words) {
+  auto const is_given = [&](std::string const& test) { return words.is_given(test); };
+  return (what.when.empty() || std::ranges::any_of(what.when, is_given)) &&
+         std::ranges::none_of(what.unless, is_given);
+}
+
+// The caller of a task that costs too much learns the price.
+outcome stopped_by(condition const& stop, screen const& on) {
+  auto out = failed(stop.why, stop.why);
+  if (!stop.above.empty()) {
+    out.result.as_object()["price"] = field_of(on, stop.field);
+  }
+  return out;
+}
+
+// Adds what only the screen of the change itself shows.
+outcome with_amounts(outcome seen, play const& how, screen const& changed) {
+  auto const copy = [&](std::string_view name, std::string_view field) {
+    if (auto const amount = field_of(changed, field); !amount.empty()) {
+      seen.result.as_object()[name] = amount;
+    }
+  };
+  copy("refund", "/refund");
+  if (!how.surcharge.empty()) {
+    seen.fare = field_of(changed, how.surcharge);
+    copy("to_pay", how.surcharge);
+    copy("fee", "/fee");
+  }
+  return seen;
+}
+
 }  // namespace
 
 std::expected<screen, no_screen> clerk::type(typed const& what) {
@@ -127,14 +163,29 @@ clerk::shown clerk::type_filled(std::string_view pattern, command_words const& w
   return *std::move(got);
 }
 
+// For one of the step's list, or for each item of a list of theirs.
+clerk::shown clerk::type_for_one(step const& what, json::value const& one, command_words& words) {
+  if (!applies(what, words)) return skipped();
+  auto const bar = what.each.find('/');
+  if (bar == std::string::npos) return type_filled(what.type, words);
+  auto last = shown{skipped()};
+  for (auto const& item : array_at(one, what.each.substr(bar + 1))) {
+    words.turn_to_item(item.is_string() ? std::string_view{item.get_string()} : "");
+    last = type_filled(what.type, words);
+    if (!last) break;
+  }
+  return last;
+}
+
 // The last screen, where there are several.
 clerk::shown clerk::type_each(step const& what, command_words& words) {
-  if (what.each.empty()) return type_filled(what.type, words);
-  auto last = shown{std::unexpected{stopped{failed("invalid_field", what.each)}}};
+  if (what.each.empty()) return type_for_one(what, {}, words);
+  auto const list = what.each.substr(0, what.each.find('/'));
+  auto last = shown{std::unexpected{stopped{failed("invalid_field", list)}}};
   auto number = std::size_t{0};
-  for (auto const& one : words.list(what.each)) {
+  for (auto const& one : words.list(list)) {
     words.turn_to(one, ++number);
-    last = type_filled(what.type, words);
+    last = type_for_one(what, one, words);
     if (!last) break;
   }
   words.turn_back();
@@ -145,7 +196,7 @@ clerk::shown clerk::take(step const& what, command_words& words) {
   auto last = type_each(what, words);
   if (!last) return last;
   if (auto const* const stop = first_that_holds(what.stop, *last, words)) {
-    return std::unexpected{stopped{failed(stop->why, stop->why)}};
+    return std::unexpected{stopped{stopped_by(*stop, *last)}};
   }
   if (auto places = places_on(*last, words); !places.empty()) {
     words.learn("places", std::move(places));
@@ -164,7 +215,7 @@ std::optional<outcome> clerk::attempt(handed_task const& task,
     if (with_.lease.is_unwanted()) return failed("cancelled", "the task was cancelled");
     auto got = take(each, words);
     if (!got) return std::move(got).error();
-    last = *std::move(got);
+    if (!got->code.empty()) last = *std::move(got);
   }
   return how.change ? change(task, how, words) : done(task, how, last);
 }
@@ -191,12 +242,8 @@ std::optional<outcome> clerk::change(handed_task const& task,
   // What a change brought is told in the same way whether or not its answer arrived.
   auto fresh = command_words{task, office};
   auto seen = begin(fresh) ? look(task, how, fresh) : outcome{.is = standing::unknown};
-  if (seen.is != standing::done) return done(task, how, *got);
-  // The exception is a refund, which only the change's own screen shows.
-  if (auto const refund = field_of(*got, "/refund"); !refund.empty()) {
-    seen.result.as_object()["refund"] = refund;
-  }
-  return seen;
+  return with_amounts(seen.is == standing::done ? std::move(seen) : done(task, how, *got), how,
+                      *got);
 }
 
 outcome clerk::perform(handed_task const& task, std::string const& office) {

@@ -47,6 +47,7 @@ class clerk {
   std::optional<outcome> attempt(handed_task const&, play const&, command_words&);
   shown take(step const&, command_words&);
   shown type_each(step const&, command_words&);
+  shown type_for_one(step const&, boost::json::value const& one, command_words&);
   shown type_filled(std::string_view pattern, command_words const&);
   std::optional<outcome> change(handed_task const&, play const&, command_words const&);
   outcome find_out(handed_task const&, play const&, std::string const& office, milliseconds calm);

@@ -15,7 +15,7 @@ namespace {
 constexpr auto kValueMax = std::size_t{256};
 
 bool is_plain(char c) {
-  return is_digit(c) || is_letter(c) || c == '-' || c == '.';
+  return is_digit(c) || is_letter(c) || c == '-' || c == '.' || c == '_';
 }
 
 // Hosts take U+FF01 to U+FF5E for the signs of ASCII.
@@ -62,6 +62,10 @@ command_words::command_words(handed_task const& task, std::string_view own_offic
   known_["own_office"] = own_office;
   known_["tag"] = tag_of(task.id);
   known_["count"] = fmt::format("{}", list("passengers").size());
+  auto const has_seat = [](boost::json::value const& each) {
+    return !each.is_object() || string_at(each.get_object(), "type") != "INF";
+  };
+  known_["seats"] = fmt::format("{}", std::ranges::count_if(list("passengers"), has_seat));
   if (auto const day = parse_service_day(param("date"))) {
     known_["day"] = short_day(*day);
   }
@@ -78,7 +82,35 @@ void command_words::turn_to(boost::json::value const& one, std::size_t number) {
   known_["n"] = fmt::format("{}", number);
 }
 
+bool command_words::is_given(std::string_view test) const {
+  auto const equals = std::min(test.find('='), test.size());
+  auto const name = std::string{test.substr(0, equals)};
+  auto const value = find(name);
+  return equals < test.size() ? value == test.substr(equals + 1) : value || !list(name).empty();
+}
+
+// Nothing while a passenger has not been found: leaving them out would mean everybody.
+std::optional<std::string> command_words::choice() const {
+  auto const segment = param("segment");
+  auto out = may_stand("segment", segment) ? "/S" + segment : std::string{};
+  if (!list("passengers").empty()) {
+    auto const places = known_.find("places");
+    if (places == known_.end()) return std::nullopt;
+    out += "/P";
+    for (auto const c : places->second) {
+      out += c == '/' ? std::string{"/P"} : std::string{c};
+    }
+  }
+  return out.empty() ? std::nullopt : std::optional{out.substr(1)};
+}
+
 std::optional<std::string> command_words::find(std::string const& name) const {
+  if (name == "choice") {
+    return choice();
+  }
+  if (name == "item" && !item_.empty()) {
+    return item_;
+  }
   if (auto const known = known_.find(name); known != known_.end()) {
     return known->second;
   }
@@ -107,7 +139,7 @@ std::expected<std::string, std::string> command_words::fill(std::string_view pat
     auto const value = find(name);
     if (!value && bar < inside.size()) {
       out += inside.substr(bar + 1);
-    } else if (value && (known_.contains(name) || may_stand(name, *value))) {
+    } else if (value && (known_.contains(name) || name == "choice" || may_stand(name, *value))) {
       out += *value;
     } else {
       return std::unexpected{name};

@@ -1,12 +1,15 @@
 #include "cli/agent/condition.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
 #include "platform/text/json_members.h"
 
 namespace chepiao::agent {
@@ -111,6 +114,51 @@ bool is_so(condition::compared wanted, json::value const* names, command_words c
   return false;
 }
 
+bool is_wanted_ride(json::value const& journey, command_words const& words) {
+  auto const* const fields = journey.if_object();
+  auto const agrees = [&](std::string_view name) {
+    return upper_case(string_at(*fields, name)) == upper_case(words.param(name));
+  };
+  constexpr auto kNames = std::to_array<std::string_view>({"train", "from", "to", "class"});
+  return fields != nullptr && std::ranges::all_of(kNames, agrees) &&
+         string_at(*fields, "departs_at").starts_with(words.param("date"));
+}
+
+bool has_wanted_fare(json::object const& journey, command_words const& words) {
+  auto const wanted = upper_case(words.param("product"));
+  auto const sold = string_at(journey, "product");
+  return wanted.empty() || wanted == (sold.empty() ? "STANDARD" : upper_case(sold));
+}
+
+// Without passengers in the task, it is about all of the booking's.
+bool is_ride_held(json::array const& journeys, screen const& on, command_words const& words) {
+  auto riders = std::vector<std::string>{};
+  for (auto const& each : journeys) {
+    if (is_wanted_ride(each, words) && has_wanted_fare(each.get_object(), words)) {
+      std::ranges::copy(names_in(each.get_object().if_contains("names")),
+                        std::back_inserter(riders));
+    }
+  }
+  auto wanted = passengers_of(words);
+  if (wanted.empty()) {
+    wanted = names_in(value_at(on, "/names"));
+  }
+  std::ranges::sort(riders);
+  std::ranges::sort(wanted);
+  return !riders.empty() && std::ranges::includes(riders, wanted);
+}
+
+bool passes_ride_test(condition const& what, screen const& on, command_words const& words) {
+  auto const* const journeys = value_at(on, what.field);
+  if (journeys == nullptr || !journeys->is_array()) {
+    return what.ride == condition::ride_test::missing;
+  }
+  auto const is_wanted = [&](json::value const& each) { return is_wanted_ride(each, words); };
+  return what.ride == condition::ride_test::held
+             ? is_ride_held(journeys->get_array(), on, words)
+             : std::ranges::none_of(journeys->get_array(), is_wanted);
+}
+
 }  // namespace
 
 std::string field_of(screen const& on, std::string_view pointer) {
@@ -139,6 +187,7 @@ bool holds(condition const& what, screen const& on, command_words const& words) 
   auto const value = field_of(on, what.field);
   return (what.is.empty() || std::ranges::find(what.is, value) != what.is.end()) &&
          (what.above.empty() || is_above(value, words.param(what.above))) &&
+         (what.ride == condition::ride_test::none || passes_ride_test(what, on, words)) &&
          (what.passengers == condition::compared::none ||
           is_so(what.passengers, value_at(on, what.field), words));
 }

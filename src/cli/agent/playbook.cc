@@ -37,14 +37,25 @@ auto read_each(toml_reader const& from, std::string_view name, Read read) {
   return out;
 }
 
+condition::ride_test read_ride_test(toml_reader const& from) {
+  auto const test = from.text("ride");
+  if (test == "held") return condition::ride_test::held;
+  if (test == "missing") return condition::ride_test::missing;
+  if (!test.empty()) {
+    from.fail("ride must be held or missing");
+  }
+  return condition::ride_test::none;
+}
+
 condition read_condition(toml_reader const& from) {
   using enum condition::compared;
-  from.allow_keys({"code", "shows", "field", "is", "above", "passengers", "why"});
+  from.allow_keys({"code", "shows", "field", "is", "above", "passengers", "ride", "why"});
   auto out = condition{.code = from.text("code"),
                        .shows = from.text("shows"),
                        .field = from.text("field"),
                        .is = from.texts("is"),
                        .above = from.text("above"),
+                       .ride = read_ride_test(from),
                        .why = from.text("why")};
   auto const compared = from.text("passengers");
   out.passengers = compared == "has_all"       ? has_all
@@ -54,7 +65,8 @@ condition read_condition(toml_reader const& from) {
   if (!compared.empty() && out.passengers == none) {
     from.fail("passengers must be has_all, has_none or misses_some");
   }
-  auto const asks = !out.is.empty() || !out.above.empty() || out.passengers != none;
+  auto const asks = !out.is.empty() || !out.above.empty() || out.passengers != none ||
+                    out.ride != condition::ride_test::none;
   if (out.field.empty() == asks || (out.code.empty() && out.shows.empty() && !asks)) {
     from.fail("empty condition: give code, shows, or field with is, above or passengers");
   }
@@ -62,9 +74,11 @@ condition read_condition(toml_reader const& from) {
 }
 
 step read_step(toml_reader const& from) {
-  from.allow_keys({"type", "each", "stop", "learn", "only", "done", "not_done"});
+  from.allow_keys({"type", "each", "when", "unless", "stop", "learn", "only", "done", "not_done"});
   auto out = step{.type = from.text("type"),
                   .each = from.text("each"),
+                  .when = from.texts("when"),
+                  .unless = from.texts("unless"),
                   .stop = read_each(from, "stop", read_condition),
                   .learn = read_pairs(from, "learn"),
                   .only = from.text("only"),
@@ -80,10 +94,11 @@ step read_step(toml_reader const& from) {
 }
 
 play read_play(toml_reader const& from) {
-  from.allow_keys({"steps", "change", "look", "bills", "tell"});
+  from.allow_keys({"steps", "change", "look", "bills", "surcharge", "tell"});
   auto out = play{.steps = read_each(from, "steps", read_step),
                   .look = read_each(from, "look", read_step),
                   .bills = from.table()["bills"].value_or(false),
+                  .surcharge = from.text("surcharge"),
                   .tell = read_pairs(from, "tell")};
   if (auto change = from.text("change"); !change.empty()) {
     out.change = std::move(change);
@@ -107,9 +122,10 @@ playbook read_playbook(std::string_view toml, std::string const& file) {
   auto out = playbook{.begin = all.texts("begin"),
                       .again = {again.begin(), again.end()},
                       .codes = read_pairs(all, "codes"),
-                      .plays = {}};
+                      .plays = {},
+                      .features = all.texts("features")};
   for (auto const& [key, value] : table) {
-    if (key != "begin" && key != "again" && key != "codes") {
+    if (key != "begin" && key != "again" && key != "codes" && key != "features") {
       out.plays.emplace(std::string{key.str()}, read_play(all.nested(value, key.str())));
     }
   }

@@ -23,12 +23,17 @@ struct condition {
   // A list of names in the data, compared with the task's passengers.
   enum class compared : std::uint8_t { none, has_all, has_none, misses_some };
   compared passengers = compared::none;
+  // A list of journeys in the data, compared with the task's train, date, stations and class.
+  enum class ride_test : std::uint8_t { none, held, missing };
+  ride_test ride = ride_test::none;
   std::string why = {};  // of step::stop: the code that the task fails with
 };
 
 struct step {
   std::string type;
   std::string each = {};                          // once for each of this list of the task
+  std::vector<std::string> when = {};             // only if one is given: "product", "type=INF"
+  std::vector<std::string> unless = {};           // likewise: only if none is
   std::vector<condition> stop = {};               // the task fails if one of these is so
   std::map<std::string, std::string> learn = {};  // name: field; for {name} in later steps
   std::string only = {};                          // list/field: only what the task is about
@@ -41,6 +46,7 @@ struct play {
   std::optional<std::string> change = {};        // the command that does
   std::vector<step> look = {};                   // how to find out whether it did
   bool bills = false;                            // tickets are bought
+  std::string surcharge = {};                    // the field of the change's screen with its price
   std::map<std::string, std::string> tell = {};  // name: field; the result says that, too
 };
 
@@ -50,6 +56,7 @@ struct playbook {
   std::set<std::string> again;
   std::map<std::string, std::string> codes;  // of the host: how the server calls them
   std::map<std::string, play> plays;         // by the type of the task
+  std::vector<std::string> features = {};    // declared to the server
 };
 
 // Throws std::runtime_error, with the line where it can tell, also for names that it does not know.

@@ -110,8 +110,10 @@ void terminal::impl::rest(server_no const& why) {
 
 void terminal::impl::sign_on() {
   while (!is_over()) {
-    auto const told = server.sign_on(
-        {.version = with.version, .system = system_name(), .commands = lease.commands()});
+    auto const told = server.sign_on({.version = with.version,
+                                      .system = system_name(),
+                                      .commands = lease.commands(),
+                                      .features = with.plays.features});
     if (told) {
       next_rest = kRestMin;
       terms = *told;

@@ -113,7 +113,7 @@ result<agency::settle_task> settlement_of(contract::AgencySettling const& body,
     return agency::settle_task{.task = task.id, .says = task_verdict::was_not_done};
   }
   auto out = agency::settle_task{.task = task.id, .says = task_verdict::was_done};
-  if (task.type == agency::task_type::issue_ticket || body.fare) {
+  if (agency::holds_fare(task.type) || body.fare) {
     out.fare = TRY(parsed(body.fare.value_or(""), offices::amount_in, "fare"));
   }
   if (task.type == agency::task_type::book_pnr || body.pnr) {
@@ -127,7 +127,7 @@ result<std::vector<std::string>> settled_ticket_numbers(contract::AgencySettling
                                                         bureau::task_row const& task) {
   auto out = std::vector<std::string>{};
   if (!body.ticket_numbers) return out;
-  if (body.verdict != "done" || task.type != agency::task_type::issue_ticket) {
+  if (body.verdict != "done" || !agency::holds_fare(task.type)) {
     return refuse(refusal_code::invalid_field, "ticket_numbers");
   }
   for (auto const& typed : *body.ticket_numbers) {
@@ -159,7 +159,7 @@ result<void> settle_task(request_context const& c, result<contract::AgencySettli
   if (body.refund && (refund < agency::fine_units{} || !is_cancellation)) {
     return refuse(refusal_code::invalid_field, "refund");
   }
-  if (task.type == agency::task_type::issue_ticket || refund > agency::fine_units{}) {
+  if (agency::holds_fare(task.type) || refund > agency::fine_units{}) {
     TRY(check_may_decide_money(c, task));
   }
   c.audit_summary = "task " + c.path() + ": settled, verdict " + body.verdict;
@@ -197,7 +197,7 @@ result<http::response> retry_task_as_staff(request_context const& c,
   auto const task = TRY(visible_task(c, c.path()));
   auto const body = TRY(input);
   if (task.state == agency::task_state::uncertain || task.state == agency::task_state::manual) {
-    if (task.type == agency::task_type::issue_ticket) TRY(check_may_decide_money(c, task));
+    if (agency::holds_fare(task.type)) TRY(check_may_decide_money(c, task));
     TRY(c.agencies->fares.settle(
         {.task = task.id, .says = task_verdict::try_again, .staff = c.caller}, body.reason, {}));
     c.audit_summary = "task " + c.path() + ": to be tried again";

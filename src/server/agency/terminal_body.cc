@@ -8,8 +8,10 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
+#include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
+#include "agency/service/terminal_features.h"
 #include "platform/text/ascii.h"
 #include "platform/text/hex.h"
 #include "platform/text/json_members.h"
@@ -150,6 +152,33 @@ result<void> count_commands(json_fields const& fields, offices::terminal_facts& 
   return {};
 }
 
+// A result may be deeper than other bodies: an availability has fares within classes within trains.
+result<json::object> parse_report(http::request const& request, json_memory& memory) {
+  constexpr auto kReportDepthMax = std::size_t{12};
+  auto body = parse_body(request, memory);
+  if (body || body.error().code != refusal_code::malformed_json) {
+    return body;
+  }
+  auto deep = parse_strictly(request.body, kReportDepthMax, memory);
+  if (!deep || !deep->is_object()) {
+    return body;
+  }
+  return std::move(deep->as_object());
+}
+
+// Unknown names are those of a later release.
+result<agency::feature_set> read_features(json_fields const& fields) {
+  constexpr auto kFeaturesMax = std::size_t{64};
+  auto out = agency::feature_set{};
+  if (fields.has("features")) {
+    for (auto const& each : *TRY(fields.list("features", 0, kFeaturesMax))) {
+      if (!each.is_string()) return refuse(refusal_code::invalid_field, "features");
+      out |= offices::feature_named(each.get_string());
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 result<task_question> read_question(agency_cloud& all,
@@ -178,7 +207,7 @@ result<report_body> read_report(agency_cloud& all,
                                 agency::terminal_id id,
                                 http::request const& request) {
   auto memory = json_memory{};
-  auto body = without_nulls(TRY(parse_body(request, memory)));
+  auto body = without_nulls(TRY(parse_report(request, memory)));
   auto const fields = json_fields{body, ""};
   auto const is_simple = is_simple_terminal(all, id);
   if (is_simple) {
@@ -270,11 +299,12 @@ result<void> note_program(agency_cloud& all, agency::terminal_id id, http::reque
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"version", "system", "commands"}));
+  TRY(fields.only({"version", "system", "commands", "features"}));
   auto facts = all.back.watch.last_of(id).value_or(offices::terminal_watch::sighting{}).facts;
   facts.version = TRY(fields.text("version", kReportWordMax));
   facts.system = TRY(fields.text("system", 4 * kReportWordMax));
   TRY(count_commands(fields, facts));
+  TRY(agency::declare_terminal_features(all, id, TRY(read_features(fields))));
   return all.back.watch.report(id, std::move(facts), all.with.time.now());
 }
 

@@ -38,6 +38,7 @@ struct heartbeat_body {
 // Written down for those who look after it: how busy the machine is and what it shows, and which
 // program it runs. The first tells the leases that it is at work on, if it says so.
 result<heartbeat_body> note_heartbeat(agency_cloud&, agency::terminal_id, http::request const&);
+// Blocks, to store the features that the program declares.
 result<void> note_program(agency_cloud&, agency::terminal_id, http::request const&);
 
 }  // namespace chepiao::api::cloud

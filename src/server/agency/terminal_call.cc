@@ -17,11 +17,12 @@ result<signing::claim> header_claim_of(http::request const& request) {
                               .peer = request.peer});
 }
 
-// A body with a screenshot is too long to be read as signed parameters. Terminals sign the raw
-// request, so the claim needs only its digest.
+// A body with a screenshot is too long to be read as signed parameters, and one with a result may
+// be too deep. Terminals sign the raw request, so the claim needs only its digest.
 result<signing::claim> terminal_claim_of(http::request const& request) {
   if (request.body.size() <= signing::kBodyMax) {
-    return claim_of(request);
+    auto read = claim_of(request);
+    if (read || read.error().code != refusal_code::malformed_json) return read;
   }
   auto out = TRY(header_claim_of(request));
   out.text = signing::string_to_sign(

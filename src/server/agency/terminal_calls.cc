@@ -176,8 +176,10 @@ void enrol_terminal(agency_cloud& all, http::request const& request, reply_to re
 result<void> register_terminal(agency_cloud& all,
                                http::request const& request,
                                terminal_call::pointer const& call) {
-  TRY(note_program(all, call->id(), request));
-  call->answer({.data = terms_text(all, call->id())});
+  terminal_call::later(call, [&all, call, request] {
+    auto const noted = note_program(all, call->id(), request);
+    noted ? call->answer({.data = terms_text(all, call->id())}) : call->refuse(noted.error());
+  });
   return {};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
 #include "server/agency/access.h"
 #include "server/agency/fields.h"
@@ -72,6 +73,7 @@ contract::AgencyTerminal terminal_json(request_context const& c,
           .weight = d.terms.weight,
           .mode = offices::name_of(d.terms.mode),
           .simple = d.terms.is_simple,
+          .features = contract::list_of(offices::feature_names(d.terms.features)),
           .addresses = contract::list_of(d.addresses.texts()),
           .enrolled = !t.secret.current.empty(),
           .status = terminal_status(t, work),

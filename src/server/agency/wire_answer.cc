@@ -6,7 +6,9 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/member_refusals.h"
+#include "agency/directory/terminal_refusals.h"
 #include "agency/service/exact_json.h"
+#include "agency/service/ledger_currency.h"
 #include "catalog/fare/refusals.h"
 #include "identity/accounts/refusals.h"
 #include "sales/command/refusals.h"
@@ -27,6 +29,7 @@ constexpr auto kWireCodes = std::to_array<std::pair<refusal_id, int>>({
     {refusal_code::job_running, 40902},
     {refusal_code::fare_in_review, 40902},
     {refusal_code::insufficient_balance, 42201},
+    {refusal_code::terminal_outdated, 42212},
     {refusal_code::rate_limited, 42901},
     {refusal_code::overloaded, 42901},  // nothing was done
     {refusal_code::stopping, 42901},
@@ -38,6 +41,7 @@ int wire_code_of(refusal const& why) {
   if (why.code == refusal_code::not_allowed) {
     return why.field == "office" ? 40302 : 40301;
   }
+  if (agency::is_currency_mismatch(why)) return 42201;  // the balance cannot pay for it
   for (auto const& [code, number] : kWireCodes) {
     if (code == why.code) {
       return number;

@@ -10,6 +10,7 @@
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
+#include "agency/service/ledger_currency.h"
 #include "agency/service/numbers.h"
 #include "agency/service/outcome.h"
 #include "agency/service/publishing.h"
@@ -115,6 +116,7 @@ json::object wire_text_of(agency_cloud& all, bureau::task_row const& task) {
           {"result", said.result},
           {"resultBytes", said.bytes},
           {"price", offices::to_text(task.fee)},
+          {"currency", agency::ledger_currency(all).text()},
           {"createdAt", time_text(all, task.created_at)},
           {"finishedAt", time_text(all, task.ended_at)}};
 }
@@ -228,6 +230,7 @@ void chepiao::api::agencies::add_signed_task_endpoints(endpoint_table& table) {
   table.add_raw<op::issueTicket>(publishing(agency::task_type::issue_ticket));
   table.add_raw<op::extractTicketNo>(publishing(agency::task_type::extract_ticket_no));
   table.add_raw<op::authorizePnr>(publishing(agency::task_type::authorize_pnr));
+  table.add_raw<op::changeTicket>(publishing(agency::task_type::change_ticket));
   table.add_raw<op::getTaskStatus>(std::bind_front(tell_status, all));
   table.add_raw<op::askTaskStatus>(std::bind_front(tell_status, all));
 }

@@ -68,7 +68,8 @@ accept_task random_commands::wish(instant now) {
   out.share = static_cast<std::uint8_t>(1 + below(4));
   out.fee = fine_units{static_cast<std::int64_t>(below(3) * 1'234)};
   out.is_charged_always = one_in(4);
-  if (out.type == task_type::issue_ticket) {
+  out.needs = one_in(8) ? below(4) : 0;
+  if (holds_fare(out.type)) {
     out.fare_most = fine_units{5'530'000};
     // Now and then another one wants the tickets of the same booking.
     out.pnr = locator::parse(fmt::format("KQ{:04}", below(200)));
@@ -123,7 +124,8 @@ put_terminal random_commands::terminal() {
   auto out = put_terminal{.terminal = some_terminal()};
   out.terms.office = office_called(one_in(2) ? "BJP001" : one_in(2) ? "SHH001" : "GZQ002");
   out.terms.group = terminal_group{static_cast<std::uint32_t>(below(3))};
-  out.terms.types = one_in(3) ? below(256) : 255;
+  out.terms.types = one_in(3) ? below(512) : 255;
+  out.terms.features = one_in(3) ? below(4) : 3;
   out.terms.slots = static_cast<std::uint8_t>(1 + below(3));
   out.terms.queue_max = static_cast<std::uint8_t>(1 + below(4));
   out.terms.weight = static_cast<std::uint8_t>(1 + below(30));

@@ -119,7 +119,9 @@ TEST_P(random_history, ends_every_task) {
   }
   for (auto i = 1U; i <= 9; ++i) {
     auto const* const office = i % 3 == 0 ? "BJP001" : i % 3 == 1 ? "SHH001" : "GZQ002";
-    desk.ask(put_terminal{terminal_id{i}, {.office = test::office_called(office)}}).value();
+    auto const terms =
+        terminal_terms{.office = test::office_called(office), .features = feature_set{}.set()};
+    desk.ask(put_terminal{terminal_id{i}, terms}).value();
   }
   for (auto round = 0; round < 2'000; ++round) {
     desk.pass(seconds{2});

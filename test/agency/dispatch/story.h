@@ -15,7 +15,7 @@ namespace chepiao::test {
 // P1, P2 ..., tasks T1, T2 ... in the order in which they are accepted.
 //
 //   terminal P1 BJP001 slots=1 queue=2 weight=10 group=3 types=query_av,book_pnr mode=quiet
-//   terminal P2 BJP001 simple=yes
+//   terminal P2 BJP001 simple=yes features=11   a feature_set in binary; of a task: needs 01
 //   alice pays 10.00 | alice credit 5.00      → ok
 //   alice wants query_av                      → T1 at P1          or: T1 waits
 //   alice wants issue_ticket fee 0.50 fare 553.00

@@ -16,8 +16,8 @@ namespace {
 using namespace agency;
 
 constexpr auto kTypes = std::array<std::string_view, kTaskTypes>{
-    "query_av",   "book_pnr",     "extract_pnr",       "cancel_passenger",
-    "cancel_pnr", "issue_ticket", "extract_ticket_no", "authorize_pnr"};
+    "query_av",     "book_pnr",          "extract_pnr",   "cancel_passenger", "cancel_pnr",
+    "issue_ticket", "extract_ticket_no", "authorize_pnr", "change_ticket"};
 constexpr auto kStates =
     std::array<std::string_view, 10>{"pending", "assigned", "running", "retry_wait", "uncertain",
                                      "manual",  "done",     "failed",  "cancelled",  "expired"};
@@ -117,6 +117,8 @@ void set_term(terminal_terms& terms, std::string const& name_and_value) {
     terms.mode = called<terminal_mode>(kModes, value);
   } else if (name == "simple") {
     terms.is_simple = value == "yes";
+  } else if (name == "features") {
+    terms.features = feature_set{value};
   } else if (name == "types") {
     terms.types.reset();
     for (auto const& type : split(value, ',')) {
@@ -130,6 +132,8 @@ void set_term(terminal_terms& terms, std::string const& name_and_value) {
 void set_wish(accept_task& wish, std::string const& name, std::string const& value) {
   if (name == "fee") {
     wish.fee = amount_of(value);
+  } else if (name == "needs") {
+    wish.needs = feature_set{value};
   } else if (name == "fare") {
     wish.fare_most = amount_of(value);
   } else if (name == "at") {

@@ -131,6 +131,22 @@ TEST_F(killed_at_each_step, ticket_is_paid_once) {
       });
 }
 
+TEST_F(killed_at_each_step, ticket_is_changed_once) {
+  tell(
+      "change_ticket",
+      [&] {
+        auto const pnr = story.booked(next_passport());
+        story.look("RT" + pnr + "^ETDZ:1");
+        return terminal_story::upgrade(json::value(pnr), "500.00");
+      },
+      [&](std::uint64_t, json::object const& params) {
+        auto const pnr = std::string{params.at("pnr").as_string()};
+        EXPECT_EQ(2, story.look("RT" + pnr).at("tickets").as_array().size());
+        EXPECT_EQ(40, story.seats_left("G103"));
+        story.look("TRFD:CN/" + pnr + "/D");
+      });
+}
+
 TEST_F(killed_at_each_step, booking_is_cancelled) {
   tell(
       "cancel_pnr", [&] { return json::object{{"pnr", story.booked(next_passport())}}; },

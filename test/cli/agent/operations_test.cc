@@ -1,6 +1,6 @@
 #include "test/cli/agent/terminal_story.h"
 
-// The eight operations at a real host.
+// The operations at a real host.
 
 namespace chepiao::test {
 namespace {
@@ -96,6 +96,49 @@ TEST_F(operations, one_of_two_passengers_stays_at_home) {
   EXPECT_EQ(39, story.seats_left("G103"));
   auto const again = did("cancel_passenger", {{"pnr", pnr}, {"passengers", {{{"name", "张三"}}}}});
   EXPECT_EQ("no_passenger", again.at("result").at("code").as_string());
+}
+
+TEST_F(operations, change_above_the_limit_only_reports_its_price) {
+  auto const pnr = json::value(story.booked("E10000001"));
+  did("issue_ticket", {{"pnr", pnr}});
+  auto const refused = did("change_ticket", terminal_story::upgrade(pnr, "0.0000")).at("result");
+  ASSERT_EQ("price_changed", refused.at("code").as_string()) << story.told;
+  EXPECT_EQ(39, story.seats_left("G103"));
+
+  auto const params = terminal_story::upgrade(pnr, std::string{refused.at("price").as_string()});
+  auto const report = did("change_ticket", params);
+  ASSERT_EQ("DONE", report.at("status").as_string()) << report;
+  EXPECT_EQ(refused.at("price"), report.at("fare"));
+  EXPECT_EQ(40, story.seats_left("G103"));
+  EXPECT_EQ("ride_held", did("change_ticket", params).at("result").at("code").as_string());
+}
+
+TEST_F(operations, change_of_one_passenger_leaves_the_other) {
+  auto booking = terminal_story::journey("G103", "E10000001");
+  booking["passengers"].as_array().push_back(
+      {{"name", "李四"}, {"idNo", "E10000002"}, {"idType", "PP"}});
+  auto const pnr = did("book_pnr", booking).at("pnr");
+  did("issue_ticket", {{"pnr", pnr}});
+  auto params = terminal_story::upgrade(pnr, "500.00");
+  params["passengers"] = {{{"name", "王五"}}};
+  EXPECT_EQ("no_passenger", did("change_ticket", params).at("result").at("code").as_string());
+  params["passengers"] = {{{"name", "李四"}}};
+  EXPECT_EQ("DONE", did("change_ticket", params).at("status").as_string());
+  EXPECT_EQ(39, story.seats_left("G103"));
+  // That the other is on the train already is no proof for this one.
+  params["passengers"] = {{{"name", "张三"}}};
+  EXPECT_EQ("DONE", did("change_ticket", params).at("status").as_string());
+  EXPECT_EQ(40, story.seats_left("G103"));
+}
+
+TEST_F(operations, infant_on_a_lap_takes_no_seat) {
+  auto params = terminal_story::journey("G103", "E10000001");
+  params["passengers"].as_array().push_back(
+      {{"name", "LINFORD/TOM"}, {"idNo", "E10000002"}, {"idType", "PP"}, {"type", "INF"}});
+  auto const report = did("book_pnr", params);
+  ASSERT_EQ("DONE", report.at("status").as_string()) << report;
+  EXPECT_EQ((json::array{"张三", "LINFORD/TOM"}), report.at("result").at("names"));
+  EXPECT_EQ(39, story.seats_left("G103"));
 }
 
 TEST_F(operations, authorised_office_may_read_the_booking) {

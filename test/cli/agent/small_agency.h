@@ -158,11 +158,19 @@ class small_agency final : public outbound::caller {
     for (auto& each : headers) {
       each.first = lower_case(each.first);
     }
-    auto const said = signing::read_claim({.method = what.method,
-                                           .target = target,
-                                           .headers = headers,
-                                           .body = what.body,
-                                           .peer = "192.0.2.1"});
+    // As the server does, it takes a terminal's body as bytes, whatever its depth.
+    auto said = signing::read_claim({.method = what.method,
+                                     .target = target,
+                                     .headers = headers,
+                                     .body = {},
+                                     .peer = "192.0.2.1"});
+    if (said) {
+      said->text = signing::string_to_sign(signing::raw_request{.method = what.method,
+                                                                .target = target,
+                                                                .time = said->time,
+                                                                .nonce = said->request_id,
+                                                                .body = what.body});
+    }
     auto const owner =
         signing::credential{.secret = std::string{kSecret}, .weakest = signing::tier::raw};
     return said && said->key == "17" &&

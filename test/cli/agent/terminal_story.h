@@ -126,6 +126,11 @@ class terminal_story {
             {"contact", "13800000000"},
             {"passengers", {{{"name", "张三"}, {"idNo", passport}, {"idType", "PP"}}}}};
   }
+  // To first class on G1, which costs more.
+  static boost::json::object upgrade(boost::json::value const& pnr, std::string const& most) {
+    return {{"pnr", pnr},  {"train", "G1"}, {"date", "2026-11-25"}, {"from", "BJP"},
+            {"to", "SHH"}, {"class", "M"},  {"maxFare", most}};
+  }
   // Books, and tells the PNR.
   std::string booked(std::string const& passport) {
     auto const task = server.publish("book_pnr", journey("G103", passport));

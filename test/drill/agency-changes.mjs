@@ -1,0 +1,234 @@
+// Rail tasks sell the operator's fares, extras and passenger types, and change tickets, through the ready-made terminal.
+import { setTimeout as pause } from 'node:timers/promises'
+import { Caller, newId, signedHeaders } from './agency-caller.mjs'
+import { Agency, agencySettings, fees, stationCodes, Terminal } from './agency-office.mjs'
+import { Callbacks } from './callbacks.mjs'
+import { day } from './client.mjs'
+import { importLine, newFolder, removeFolder, Server } from './server.mjs'
+
+export const title = 'agency-changes: tasks book with options, change and refund, and older terminals get none of them'
+
+const admin = '/api/v1/admin/agency'
+const ride = { from: stationCodes(0), to: stationCodes(4), date: day(3), train: 'X1', class: 'O' }
+const hostDay = ride.date.slice(8) + new Date(ride.date).toUTCString().slice(8, 11).toUpperCase()
+const person = (name, n, more) => ({ name, idNo: `E${20_000_000 + n}`, idType: 'PP', ...more })
+const show = (...values) => JSON.stringify(values)
+const files = {
+  'passengers.csv': 'type,percent\nadult,100\nchild,50\nsenior,70\n',
+  'products.toml': `[[product]]
+code = "trade"
+name_zh = "代理价"
+percent = 80
+channels = ["agency"]
+[[product]]
+code = "flex"
+name_zh = "灵活票"
+percent = 120
+[[product]]
+code = "meal"
+kind = "extra"
+category = "other"
+name_zh = "盒饭"
+amount = 3000
+per_ticket_max = 2
+`,
+}
+
+function residentId(year) {
+  const digits = `110101${year}0101001`
+  const sum = [...digits].reduce((total, digit, i) => total + digit * (2 ** (17 - i) % 11), 0)
+  return digits + '10X98765432'[sum % 11]
+}
+
+// A terminal's signed calls.
+async function ownTerminal(agency, pid) {
+  const { id, code } = await agency.newTerminal(pid)
+  const { secret } = (await agency.client.call('POST', '/api/v1/agent/enrol', { body: { code } })).body.data
+  const call = async (target, fields) => {
+    const body = JSON.stringify(fields)
+    return (await agency.client.call('POST', target, { body, headers: signedHeaders({ target, body, key: id, secret, id: newId() }) })).body.data
+  }
+  return {
+    id,
+    register: (features) => call('/api/v1/agent/register', { version: '1', system: 'drill', features }),
+    take: () => call('/api/get_task', { wait: 20 }),
+    type: (text) => call('/api/v1/agent/host/commands', { text }),
+    report: ({ taskId, leaseId }, fields) => call('/api/report_result', { task_id: taskId, leaseId, ...fields }),
+  }
+}
+
+function sceneOf(agency, caller) {
+  const ended = async (taskId) => {
+    for (const deadline = Date.now() + 30_000; ; await pause(20)) {
+      const { data } = await caller.ask('task_status', { task_id: taskId })
+      if (['DONE', 'FAILED', 'MANUAL'].includes(data.statusCode) || Date.now() > deadline) return data
+    }
+  }
+  const run = async (operation, parameters) => {
+    const answer = await caller.ask(operation, parameters)
+    return answer.code === 0 ? ended(answer.taskId) : answer
+  }
+  const balance = async () => Number((await agency.member()).balance)
+  // With what it took from the balance, apart from the fee of a successful task.
+  const costing = async (work) => {
+    const before = await balance()
+    const said = await work()
+    return { ...said, cost: before - (await balance()) - (said.code === 0 ? fees.other : 0) }
+  }
+  return { agency, caller, ended, run, costing }
+}
+
+async function olderTerminal(check, { caller, run }, old) {
+  await old.register()
+  const refused = [await run('change_ticket', { ...ride, pnr: 'KQ7F3M' }), await run('book_pnr', { ...ride, passengers: [person('张三', 1, { type: 'CHD' })] })]
+  check('tasks that no terminal understands are refused at once', refused.every(({ code }) => code === 42212), show(refused))
+  const wrong = [{ product: 'A^B' }, { passengers: [person('张三', 1, { type: 'INF' })] }, { passengers: [person('张三', 1, { extras: 'MEAL' })] }]
+  const answers = await Promise.all(wrong.map((each) => caller.ask('book_pnr', { ...ride, passengers: [person('张三', 1)], ...each })))
+  check('malformed options are refused with their field', answers.every(({ code, msg }) => code === 40001 && /product|passengers/.test(msg)), show(answers))
+}
+
+async function options(check, { agency, run }) {
+  const { result } = await run('query_av', { from: ride.from, to: ride.to, date: ride.date, train: 'X1' })
+  const [{ classes, extras, status }] = result.lines
+  const trade = classes[0].fares.find(({ product }) => product === 'trade')
+  check('a search lists the fare for agencies, the extras and the types', trade?.price === '160.00' && extras[0]?.code === 'meal' && result.passenger_types.includes('senior') && status === 'on_time', show(result))
+
+  const fareOf = async (more, ...passengers) => {
+    const said = await run('book_pnr', { ...ride, ...more, passengers })
+    return said.code === 0 ? Number(said.result.fare) : said
+  }
+  const child = { name: '周小宝', idNo: residentId(ride.date.slice(0, 4) - 7) }
+  const fares = [
+    await fareOf({}, person('张三', 1), { ...child, type: 'CHD' }),
+    await fareOf({ date: day(5) }, person('张三', 1), child),
+    await fareOf({ product: 'trade' }, person('李四', 2, { extras: ['meal', 'MEAL'] })),
+    await fareOf({}, person('婴儿', 3, { type: 'INF' }), person('王五', 4, { type: 'senior' })),
+  ]
+  check('a child by type or by number, a fare with extras, and a senior with an infant pay their prices', show(fares) === show([300, 300, 220, 140]), show(fares))
+  await agency.told('POST', '/api/v1/admin/promo-codes', { code: 'SPRING', percent_off: 25 })
+  const reduced = await fareOf({ promoCode: 'spring' }, person('赵六', 5))
+  check('a promo code is applied', reduced === 150, show(reduced))
+  const unknown = await fareOf({ product: 'gold' }, person('孙七', 6))
+  check('an unknown fare fails the task', unknown.code === 42208, show(unknown))
+}
+
+async function ticketed({ run }, ...passengers) {
+  const { pnr } = await run('book_pnr', { ...ride, passengers })
+  await run('issue_ticket', { pnr })
+  return pnr
+}
+
+async function changeAndRefund(check, scene) {
+  const { agency, run, costing } = scene
+  const pnr = await ticketed(scene, person('甲', 11), person('乙', 12))
+  const change = (more) => costing(() => run('change_ticket', { ...ride, pnr, train: 'X2', product: 'flex', passengers: [{ name: '乙' }], ...more }))
+  const quoted = await change()
+  const price = Number(quoted.result?.price)
+  check('above its limit a change costs nothing, and names the price', quoted.code === 42203 && price >= 40 && quoted.cost === 0, show(quoted))
+  const changed = await change({ maxFare: 500 })
+  check('the hold pays the surcharge, and the office nothing', changed.cost === price && Number(changed.result.to_pay) === price && (await agency.balance()) === 0, show(changed))
+  const rides = changed.result.journeys?.map(({ train, names }) => `${train} ${names}`).sort()
+  check('only that passenger has changed', show(rides) === show(['X1 甲', 'X2 乙']), show(rides))
+  const again = await change({ maxFare: 500 })
+  check('the same change is not made twice', again.code === 42211 && again.cost === 0, show(again))
+
+  const cheaper = await change({ product: 'trade', passengers: [{ name: '甲' }] })
+  check('a cheaper fare credits its refund', cheaper.cost < 0 && -cheaper.cost === Number(cheaper.result.refund) && -cheaper.cost === Number(cheaper.result.credited), show(cheaper))
+  const cancelled = await costing(() => run('cancel_passenger', { pnr, passengers: [{ name: '甲' }, { name: '乙' }] }))
+  check('the refund returns the fare and the surcharge', cancelled.cost < 0 && -cancelled.cost === Number(cancelled.result.refund) && -cancelled.cost === Number(cancelled.result.credited), show(cancelled))
+  const payouts = await agency.told('GET', '/api/v1/admin/payouts')
+  check('and nothing stays due', payouts.payouts.length === 0 && (await agency.balance()) === 0, show(payouts))
+}
+
+async function misreportedChanges(check, scene, own) {
+  const { agency, caller, ended, costing } = scene
+  const [first, second] = [await ticketed(scene, person('丙', 13)), await ticketed(scene, person('丁', 14))]
+  await agency.told('PUT', `${admin}/terminals/${own.id}`, { mode: 'active' })
+  await own.register(['change_ticket', 'of_a_later_release'])
+  const { features } = await agency.told('GET', `${admin}/terminals/${own.id}`)
+  check('staff see what a terminal has declared', show(features) === show(['change_ticket']), show(features))
+  const change = (pnr, train, product, maxFare, report) => costing(async () => {
+    await caller.ask('change_ticket', { ...ride, pnr, train, product, maxFare, terminal_id: own.id })
+    const task = await own.take()
+    let screen
+    for (const text of ['IG', 'SI:AAA001', `RT${pnr}`, `SS:${train}/O/${hostDay}/AAAEEE/1`, `FB:${product}`, 'TRI:D']) screen = await own.type(text)
+    await own.report(task, report)
+    return { ...(await ended(task.taskId)), screen }
+  })
+  const above = await change(first, 'X2', 'flex', 1, { status: 'FAILED' })
+  check('the host takes no more than the hold', above.screen.code === 'quote_outdated' && above.cost === 0, show(above))
+  const denied = await change(first, 'X2', 'flex', 500, { status: 'FAILED' })
+  check('a paid change is charged though its terminal denies it', denied.statusCode === 'DONE' && denied.cost > 0 && denied.cost === Number(denied.screen.data.to_pay), show(denied))
+  const inflated = await change(second, 'X2', 'standard', 500, { status: 'DONE', fare: '499' })
+  check('a reported surcharge does not count at this host', inflated.statusCode === 'DONE' && inflated.cost === Number(inflated.screen.data.to_pay), show(inflated))
+}
+
+async function atAnotherHost(check, { caller, ended, costing }, own) {
+  const did = (operation, parameters, report) => costing(async () => {
+    await caller.ask(operation, { pnr: 'HX4R2T', ...parameters, terminal_id: own.id })
+    const task = await own.take()
+    await own.report(task, { status: 'DONE', ...report })
+    return ended(task.taskId)
+  })
+  await did('issue_ticket', { maxFare: 200 }, { fare: '200', tickets: 1 })
+  const changed = await did('change_ticket', { ...ride, maxFare: 100 }, { fare: '60' })
+  const cancelled = await did('cancel_pnr', {}, { result: { refund: '999' } })
+  check('at another host the reported surcharge is charged, and can be refunded with the fare', changed.cost === 60 && cancelled.cost === -260, show(changed, cancelled))
+}
+
+async function deepCallback(check, { agency }) {
+  const callbacks = new Callbacks()
+  await callbacks.open()
+  const key = await agency.newKey('raw')
+  const caller = new Caller(agency.server.port, 'publisher', key, callbacks.urlFor('raw', key))
+  try {
+    const { result } = await callbacks.of((await caller.ask('query_av', { from: ride.from, to: ride.to, date: ride.date })).taskId)
+    check('a signed callback carries the fares', result.lines[0].classes[0].fares.length === 3 && callbacks.heard[0].isSigned, show(result))
+  } finally {
+    caller.close()
+    callbacks.close()
+  }
+}
+
+async function cancelledTrain(check, { agency, run }) {
+  const listed = async () => (await run('query_av', { from: ride.from, to: ride.to, date: day(7) })).result.lines
+  const [first, second] = await listed()
+  await agency.told('POST', `/api/v1/admin/departures/${first.departure_id}/cancel`, {})
+  await agency.told('POST', `/api/v1/admin/departures/${second.departure_id}/delay`, { minutes: 25 })
+  const after = (await listed()).map(({ status, delay_minutes }) => [status, delay_minutes])
+  check('a search tells a cancelled train and a late one', show(after) === show([['cancelled', null], ['delayed', 25]]), show(after))
+}
+
+export async function drill(check) {
+  const folder = newFolder('agency-changes')
+  importLine(folder, { seats: 100, services: 2, code: stationCodes, files })
+  const server = new Server(`${folder}/data`, ...agencySettings)
+  await server.start()
+  const agency = new Agency(server)
+  let agent, caller
+  try {
+    await agency.open({ buyerBalance: 0 })
+    caller = new Caller(server.port, 'publisher', await agency.newKey('hmac'), '')
+    const scene = sceneOf(agency, caller)
+    const own = await ownTerminal(agency, 'B1')
+    await olderTerminal(check, scene, own)
+    await agency.told('PUT', `${admin}/terminals/${own.id}`, { mode: 'quiet' })
+    agent = new Terminal(folder, await agency.newTerminal('A1'), server.port)
+    agent.start()
+    await agent.works()
+    await options(check, scene)
+    await deepCallback(check, scene)
+    await changeAndRefund(check, scene)
+    await cancelledTrain(check, scene)
+    await misreportedChanges(check, scene, own)
+    await atAnotherHost(check, scene, own)
+  } finally {
+    await agent?.stop('SIGKILL')
+    caller?.close()
+    agency.close()
+    await server.stop()
+  }
+  const verified = server.verify()
+  check('both journals verify', verified.clean, verified.out + verified.err)
+  removeFolder(folder)
+}
