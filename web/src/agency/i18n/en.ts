@@ -1,6 +1,7 @@
 import type zh from './zh'
 
 export default {
+  yuan: 'CNY',
   operatorConsole: 'Operator console',
   task: 'Task',
   user: 'User',
@@ -23,6 +24,7 @@ export default {
     issue_ticket: 'Issue tickets',
     extract_ticket_no: 'Get ticket numbers',
     authorize_pnr: 'Authorise PNR',
+    change_ticket: 'Change tickets',
   },
   states: {
     PENDING: 'Pending',

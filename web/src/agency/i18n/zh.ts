@@ -1,4 +1,5 @@
 export default {
+  yuan: '元',
   operatorConsole: '运营管理后台',
   task: '任务',
   user: '用户',
@@ -21,6 +22,7 @@ export default {
     issue_ticket: '出票',
     extract_ticket_no: '提取票号',
     authorize_pnr: '授权 PNR',
+    change_ticket: '改签',
   },
   states: {
     PENDING: '待分配',

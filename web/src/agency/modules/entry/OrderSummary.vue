@@ -2,17 +2,19 @@
 // Everything that a task will be sent with, for its confirmation.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { yuan } from '@/agency/shared/yuan'
+import { inLedgerCurrency, ledgerAmount } from '@/agency/shared/ledgerMoney'
 import DetailList from '@/console/ui/DetailList.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Order } from './api'
-import { draftFrom, hasPassengers, hasTrip } from './draft'
+import { draftFrom, hasPassengers, hasTrip, type Passenger } from './draft'
 import { passengerText, segmentText } from './orderText'
 import { useOwnTerminals } from './useOwnTerminals'
+import { useRailOffers } from './useRailOffers'
 
 const { order } = defineProps<{ order: Order }>()
 const { t } = useI18n()
 const terminals = useOwnTerminals()
+const offers = useRailOffers()
 const draft = computed(() => draftFrom(order, 'rail'))
 
 function terminalName(id: string): string {
@@ -20,20 +22,28 @@ function terminalName(id: string): string {
   return known ? `${known.office} ${known.pid}` : id
 }
 
+const railOptions = ({ railType, extras }: Passenger): string[] => [...(railType ? [offers.nameOf('types', railType)] : []), ...extras.map((code) => offers.nameOf('extras', code))]
+
 const items = computed(() => {
   const { type, kind, mode, segments, passengers, ...rest } = draft.value
   const chosen = rest.terminals.map(terminalName).join(', ') || rest.group
+  const isChange = type === 'change_ticket'
   return [
     { label: t('a.ui.operation'), value: `${t(`a.ui.types.${type}`)} · ${t(`a.ui.kinds.${kind}`)}` },
     { label: t('a.entry.form.pnr'), value: rest.pnr },
-    ...(hasTrip(type) ? segments : []).map((each, i) => ({ label: t('a.entry.form.segment', { n: i + 1 }), value: segmentText(each) })),
+    ...(hasTrip(type) ? segments : []).map((each, i) => ({ label: isChange ? t('a.entry.form.newRide') : t('a.entry.form.segment', { n: i + 1 }), value: segmentText(each) })),
+    { label: t('a.entry.form.oldSegment'), value: rest.segment },
+    { label: t('a.entry.form.changing'), value: isChange ? passengers.map(({ name }) => name).join(', ') || t('a.entry.form.everybody') : '' },
     ...(hasPassengers(type) ? passengers : []).map((each, i) => ({
       label: t('a.entry.form.passenger', { n: i + 1 }),
-      value: passengerText(each, kind === 'air' && type === 'book_pnr'),
+      value: [passengerText(each, kind === 'air' && type === 'book_pnr'), ...(kind === 'rail' ? railOptions(each) : [])].join(' · '),
     })),
+    { label: t('a.entry.form.product'), value: rest.product && offers.nameOf('fares', rest.product) },
+    { label: t('a.entry.form.promoCode'), value: rest.promoCode },
+    { label: t('a.entry.form.surchargeMax'), value: isChange ? ledgerAmount(rest.surchargeMax || 0) : '' },
     { label: t('a.entry.form.contact'), value: rest.contact },
     { label: t('a.entry.form.grantee'), value: rest.grantee },
-    { label: t('a.entry.form.maxFare'), value: rest.maxFare && yuan(rest.maxFare) },
+    { label: t('a.entry.form.maxFare', inLedgerCurrency()), value: rest.maxFare && ledgerAmount(rest.maxFare) },
     { label: t('a.entry.form.extra'), value: rest.extra && JSON.stringify(order.params['extra']) },
     { label: t('a.ui.office'), value: rest.office },
     { label: t('a.ui.terminal'), value: [t(`a.entry.terminals.modes.${mode}`), chosen].filter(Boolean).join(' · ') },

@@ -8,11 +8,14 @@ import type { Kind } from './api'
 import { limits, passengerFrom, type Passenger } from './draft'
 import type { DraftErrors } from './draftErrors'
 import { choices } from './labels'
+import PassengerExtras from './PassengerExtras.vue'
 import RemoveButton from './RemoveButton.vue'
+import { useRailOffers, withCurrent } from './useRailOffers'
 
-defineProps<{ kind: Kind; isBooking: boolean; errors: DraftErrors }>()
+defineProps<{ kind: Kind; isBooking: boolean; isChange?: boolean; errors: DraftErrors }>()
 const passengers = defineModel<Passenger[]>({ required: true })
 const { t } = useI18n()
+const offers = useRailOffers()
 
 const hasPassport = ({ idType, gender, nationality, idExpiry }: Passenger): boolean => idType === 'PP' || gender + nationality + idExpiry !== ''
 </script>
@@ -25,9 +28,9 @@ const hasPassport = ({ idType, gender, nationality, idExpiry }: Passenger): bool
         <RemoveButton v-if="passengers.length > 1" :name="t('a.entry.form.passenger', { n: i + 1 })" @click="passengers = passengers.filter((each) => each !== passenger)" />
       </div>
       <div class="grid grid-cols-2 gap-3 @md:grid-cols-3" :class="{ '@4xl:grid-cols-[1fr_8rem_14rem_7rem_10.5rem]': kind === 'air' && isBooking }">
-        <FormField v-model="passenger.name" :label="t('a.entry.form.name')" :error="errors[`passengers[${i}].name`]" maxlength="60" autocomplete="off" />
-        <UiSelect v-model="passenger.idType" :label="t('a.entry.form.idType')" :options="choices('idTypes', passenger.idType)" />
-        <FormField v-model="passenger.idNo" class="@max-md:col-span-2" :label="t('a.entry.form.idNo')" :error="errors[`passengers[${i}].idNo`]" maxlength="40" autocomplete="off" />
+        <FormField v-model="passenger.name" :label="t('a.entry.form.name')" :placeholder="isChange && passengers.length === 1 ? t('a.entry.form.everybody') : undefined" :error="errors[`passengers[${i}].name`]" maxlength="60" autocomplete="off" />
+        <UiSelect v-if="!isChange" v-model="passenger.idType" :label="t('a.entry.form.idType')" :options="choices('idTypes', passenger.idType)" />
+        <FormField v-if="!isChange" v-model="passenger.idNo" class="@max-md:col-span-2" :label="t('a.entry.form.idNo')" :error="errors[`passengers[${i}].idNo`]" maxlength="40" autocomplete="off" />
         <template v-if="kind === 'air'">
           <template v-if="isBooking">
             <UiSelect v-model="passenger.type" :label="t('a.entry.form.passengerType')" :options="choices('passengerTypes', passenger.type)" />
@@ -40,6 +43,10 @@ const hasPassport = ({ idType, gender, nationality, idExpiry }: Passenger): bool
           </template>
           <FormField v-if="passenger.phone" v-model="passenger.phone" type="tel" :label="t('a.entry.form.phone')" />
           <FormField v-if="passenger.ticketNo" v-model="passenger.ticketNo" :label="t('a.entry.form.ticketNo')" />
+        </template>
+        <template v-else-if="isBooking">
+          <UiSelect v-model="passenger.railType" :label="t('a.entry.form.railType')" :options="[{ value: '', text: t('a.entry.form.byDocument') }, ...withCurrent(offers.types, passenger.railType)]" />
+          <PassengerExtras v-model="passenger.extras" class="col-span-2" />
         </template>
       </div>
     </div>

@@ -67,7 +67,7 @@ const cancel = useAsyncAction(async () => {
       <div class="flex flex-wrap gap-2">
         <ActionMenu v-if="offers.length" :label="t('a.ui.types.book_pnr')" :actions="offers" />
         <template v-else>
-          <UiButton v-for="{ order } in next" :key="order.type" @click="emit('fill', order)">{{ t(`a.ui.types.${order.type}`) }}</UiButton>
+          <UiButton v-for="({ order, text }, i) in next" :key="i" @click="emit('fill', order)">{{ text ?? t(`a.ui.types.${order.type}`) }}</UiButton>
         </template>
         <UiButton v-if="isFinished(data.state)" variant="quiet" class="px-2! first:-ms-2" @click="emit('fill', repeatOf(data))">{{ t('a.entry.sent.repeat') }}</UiButton>
         <UiButton v-else-if="appliesTo('cancel', data)" variant="danger" :pending="cancel.pending.value" @click="cancel.run">{{ t('a.entry.sent.cancel') }}</UiButton>

@@ -4,6 +4,7 @@ import { draftFrom, orderOf } from './draft'
 import { draftErrors, formField } from './draftErrors'
 
 const segment = { from: 'PEK', to: 'NRT', date: '2027-01-05', flight: 'CA925', cabin: 'Y' }
+const ride = { from: 'VNP', to: 'AOH', date: '2027-01-05', train: 'G1', class: 'O' }
 const child = { name: 'ZHANG/MING', idType: 'PP', idNo: 'EA1234567', type: 'CHD', birthday: '2018-05-01', gender: 'M', nationality: 'CN' }
 const booking: Order = { type: 'book_pnr', params: { kind: 'air', segments: [segment], passengers: [child], extra: { fare: { basis: 'YOW' } } }, priority: 1, terminals: ['1', '2'], for_each: true }
 
@@ -11,6 +12,9 @@ it('gives back the task that filled the form', () => {
   const orders: Order[] = [
     booking,
     { type: 'book_pnr', params: { kind: 'rail', from: 'VNP', to: 'AOH', date: '2027-01-05', train: 'G1', class: 'O', passengers: [{ name: '张三', idType: 'NI', idNo: '1' }] }, priority: 3, group: 'night' },
+    { type: 'book_pnr', params: { kind: 'rail', ...ride, product: 'TRADE', promoCode: 'SPRING', passengers: [{ name: '张三', idType: 'NI', idNo: '1', type: 'SENIOR', extras: ['BIKE', 'BIKE'] }] }, priority: 3 },
+    { type: 'change_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', ...ride }, priority: 3 },
+    { type: 'change_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', ...ride, product: 'FLEX', segment: '2', passengers: [{ name: '张三' }], maxFare: '40' }, priority: 3 },
     { type: 'authorize_pnr', params: { kind: 'air', pnr: 'KQ7F3M', office: 'SHA001' }, priority: 3 },
     { type: 'query_av', params: { kind: 'rail', from: 'VNP', to: 'AOH', date: '2027-01-05', maxFare: '600', trainTypes: 'GD' }, priority: 3 },
     { type: 'issue_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', maxFare: '553', office: 'BJP001' }, priority: 3, terminals: ['7'] },

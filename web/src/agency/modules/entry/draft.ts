@@ -8,7 +8,8 @@ const railPassengerFields = ['name', 'idType', 'idNo'] as const
 const airPassengerFields = [...railPassengerFields, 'type', 'birthday', 'gender', 'nationality', 'idExpiry', 'phone', 'ticketNo'] as const
 
 export type Segment = Record<(typeof airSegmentFields | typeof railSegmentFields)[number], string>
-export type Passenger = Record<(typeof airPassengerFields)[number], string>
+// `railType` is the operator's code; empty lets the host choose by the identity number.
+export type Passenger = Record<(typeof airPassengerFields)[number] | 'railType', string> & { extras: string[] }
 export type TerminalMode = 'auto' | 'one' | 'any' | 'all' | 'group'
 
 export interface Draft {
@@ -20,7 +21,13 @@ export interface Draft {
   passengers: Passenger[]
   contact: string
   pnr: string
+  product: string
+  promoCode: string
+  // The place of the ride that a change replaces.
+  segment: string
   maxFare: string
+  // The `maxFare` of a change, which is for the difference only.
+  surchargeMax: string
   // The `maxFare` of a search. It is for one seat, so it must not become the limit of a ticketing.
   seatFareMax: string
   trainTypes: string
@@ -35,7 +42,9 @@ export interface Draft {
 
 export const limits = { air: { segments: 16, passengers: 99 }, rail: { segments: 1, passengers: 9 } } as const
 
-export const hasTrip = (type: TaskType): boolean => type === 'query_av' || type === 'book_pnr'
+export const hasTrip = (type: TaskType): boolean => type === 'query_av' || type === 'book_pnr' || type === 'change_ticket'
+export const hasPnr = (type: TaskType): boolean => type !== 'query_av' && type !== 'book_pnr'
+export const takesSeats = (type: TaskType): boolean => type === 'book_pnr' || type === 'change_ticket'
 export const hasPassengers = (type: TaskType): boolean => type === 'book_pnr' || type === 'cancel_passenger'
 export const namesTerminals = (mode: TerminalMode): boolean => mode === 'one' || mode === 'any' || mode === 'all'
 // In authorize_pnr the parameter `office` is the grantee, so it cannot choose who does the work.
@@ -43,7 +52,8 @@ export const workingOffice = ({ type, office }: Draft): string => (type === 'aut
 // A code as it is typed: in small or full-width letters, or with spaces.
 export const asCode = (typed: string): string => typed.normalize('NFKC').replace(/\s/g, '').toUpperCase()
 
-export function fareLimit({ type, maxFare, seatFareMax }: Draft): string {
+export function fareLimit({ type, maxFare, seatFareMax, surchargeMax }: Draft): string {
+  if (type === 'change_ticket') return surchargeMax
   if (type === 'query_av') return seatFareMax
   return type === 'issue_ticket' ? maxFare : ''
 }
@@ -62,7 +72,9 @@ export function segmentFrom(values: unknown): Segment {
 
 export function passengerFrom(values: unknown): Passenger {
   const passenger = pick(airPassengerFields, values)
-  return { ...passenger, type: passenger.type || 'ADT', idType: passenger.idType || 'NI' }
+  const extras = (values as { extras?: unknown } | null)?.extras
+  const railType = passenger.type.replace(/^ADT$/, 'ADULT').replace(/^CHD$/, 'CHILD')
+  return { ...passenger, type: passenger.type || 'ADT', railType, idType: passenger.idType || 'NI', extras: Array.isArray(extras) ? extras.map(textOf) : [] }
 }
 
 // The kind that a task's parameters are for. Those about a PNR need not say.
@@ -80,7 +92,7 @@ function modeOf({ terminals = [], for_each: forEach, group }: Order): TerminalMo
 
 export function draftFrom(order: Order, defaultKind: Kind): Draft {
   const { type, params } = order
-  const { office, maxFare, ...texts } = pick(['office', 'contact', 'pnr', 'maxFare', 'trainTypes'], params)
+  const { office, maxFare, ...texts } = pick(['office', 'contact', 'pnr', 'maxFare', 'trainTypes', 'product', 'promoCode', 'segment'], params)
   const list = (name: string, otherwise: unknown): unknown[] => (Array.isArray(params[name]) && params[name].length ? params[name] : [otherwise])
   return {
     type,
@@ -88,7 +100,8 @@ export function draftFrom(order: Order, defaultKind: Kind): Draft {
     office: type === 'authorize_pnr' ? '' : office,
     grantee: type === 'authorize_pnr' ? office : '',
     ...texts,
-    maxFare: type === 'query_av' ? '' : maxFare,
+    maxFare: type === 'query_av' || type === 'change_ticket' ? '' : maxFare,
+    surchargeMax: type === 'change_ticket' ? maxFare : '',
     seatFareMax: type === 'query_av' ? maxFare : '',
     segments: list('segments', params).map(segmentFrom),
     passengers: list('passengers', {}).map(passengerFrom),
@@ -105,9 +118,17 @@ function tripParams({ kind, segments }: Draft): Record<string, unknown> {
   return kind === 'air' ? { segments: coded.map((each) => filled(pick(airSegmentFields, each))) } : filled(pick(railSegmentFields, coded[0]))
 }
 
-function passengerParams({ kind, type }: Draft, passenger: Passenger): Record<string, string> {
-  const known = { ...passenger, idType: passenger.idNo.trim() && passenger.idType, type: type === 'book_pnr' ? passenger.type : '' }
-  return filled(kind === 'air' ? known : pick(railPassengerFields, known))
+function passengerParams({ kind, type }: Draft, { railType, extras, ...passenger }: Passenger): Record<string, unknown> {
+  const isBooking = type === 'book_pnr'
+  const known = { ...passenger, idType: passenger.idNo.trim() && passenger.idType, type: isBooking ? passenger.type : '' }
+  if (kind === 'air') return filled(known)
+  return { ...filled({ ...pick(railPassengerFields, known), type: isBooking ? railType : '' }), ...(isBooking && extras.length > 0 && { extras: [...extras] }) }
+}
+
+// A change without names is for everybody.
+function changeParams({ passengers, segment }: Draft): Record<string, unknown> {
+  const named = passengers.flatMap(({ name }) => (name.trim() ? [{ name: name.trim() }] : []))
+  return { ...(named.length > 0 && { passengers: named }), ...filled({ segment: asCode(segment) }) }
 }
 
 // The task of a draft that has no errors.
@@ -115,12 +136,16 @@ export function orderOf(draft: Draft): Order {
   const { type, kind, mode } = draft
   const params = {
     kind,
-    ...(hasTrip(type) ? tripParams(draft) : { pnr: asCode(draft.pnr) }),
+    ...(hasPnr(type) && { pnr: asCode(draft.pnr) }),
+    ...(hasTrip(type) && tripParams(draft)),
+    ...(type === 'change_ticket' && changeParams(draft)),
     ...(hasPassengers(type) && { passengers: draft.passengers.map((each) => passengerParams(draft, each)) }),
     ...filled({
       contact: type === 'book_pnr' ? draft.contact : '',
       maxFare: asCode(fareLimit(draft)),
-      trainTypes: kind === 'rail' && hasTrip(type) ? draft.trainTypes : '',
+      trainTypes: kind === 'rail' && !hasPnr(type) ? draft.trainTypes : '',
+      product: kind === 'rail' && takesSeats(type) ? draft.product : '',
+      promoCode: kind === 'rail' && type === 'book_pnr' ? asCode(draft.promoCode) : '',
       office: type === 'authorize_pnr' ? asCode(draft.grantee) : draft.office,
     }),
     ...(kind === 'air' && draft.extra.trim() !== '' && { extra: JSON.parse(draft.extra) as unknown }),

@@ -1,6 +1,6 @@
 // What is wrong with a draft. The server has the last word; this finds everything at once.
 import { daysBetween } from '@/i18n/format'
-import { asCode, fareLimit, hasPassengers, hasTrip, namesTerminals, type Draft } from './draft'
+import { asCode, fareLimit, hasPassengers, hasPnr, hasTrip, namesTerminals, takesSeats, type Draft } from './draft'
 
 // By field, such as `segments[1].date`.
 export type DraftErrors = Record<string, string | undefined>
@@ -37,9 +37,11 @@ export function draftErrors(draft: Draft): DraftErrors {
       // One day back is possible across the date line; the server knows which airports are abroad.
       const previous = draft.segments[i - 1]?.date
       if (previous && segment.date && daysBetween(segment.date, previous) > 1) errors[`segments[${i}].date`] = 'a.entry.errors.dateOrder'
-      for (const name of kind === 'air' ? (['flight'] as const) : (['train', 'class'] as const)) if (isBooking) need(`segments[${i}].${name}`, segment[name])
+      for (const name of kind === 'air' ? (['flight'] as const) : (['train', 'class'] as const)) if (takesSeats(type)) need(`segments[${i}].${name}`, segment[name])
     })
-  } else need('pnr', draft.pnr, /^[A-Z0-9]{5,6}$/, 'a.entry.errors.pnr')
+  }
+  if (hasPnr(type)) need('pnr', draft.pnr, /^[A-Z0-9]{5,6}$/, 'a.entry.errors.pnr')
+  if (type === 'change_ticket') need('segment', draft.segment, /^([1-9]|1[0-6])?$/, 'a.entry.errors.segment')
 
   if (hasPassengers(type)) {
     draft.passengers.forEach((passenger, i) => {
@@ -62,5 +64,5 @@ export function formField(refused: string, { type }: Draft): string | undefined 
   const field = refused.replace(/^(task\.)?(params\.)?/, '')
   if (/^(from|to|date|train|class)$/.test(field)) return `segments[0].${field}`
   if (refused.endsWith('params.office') && type === 'authorize_pnr') return 'grantee'
-  return /^(segments\[\d+\]\.(from|to|date|flight|cabin)|passengers\[\d+\]\.(name|idNo|birthday)|pnr|maxFare|contact|extra)$/.test(field) ? field : undefined
+  return /^(segments\[\d+\]\.(from|to|date|flight|cabin)|passengers\[\d+\]\.(name|idNo|birthday)|pnr|maxFare|contact|extra|promoCode|segment)$/.test(field) ? field : undefined
 }

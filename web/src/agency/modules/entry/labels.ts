@@ -6,6 +6,7 @@ const codes = {
   trainTypes: ['G', 'D', 'C', 'Z', 'T', 'K', '0'],
   idTypes: ['NI', 'PP', 'ID'],
   passengerTypes: ['ADT', 'CHD', 'INF'],
+  railTypes: ['ADULT', 'CHILD', 'STUDENT', 'DISABLED', 'INF'],
   genders: ['M', 'F'],
 }
 type CodeList = keyof typeof codes

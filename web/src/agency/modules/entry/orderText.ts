@@ -21,8 +21,8 @@ export const passengerText = (passenger: Passenger, withType: boolean): string =
     passenger.ticketNo,
   ])
 
-// What a task is about: its segments, or its PNR.
+// What a task is about: its PNR and its segments.
 export function subjectText(order: Pick<Order, 'type' | 'params'>): string {
   const { segments, pnr } = draftFrom(order, 'rail')
-  return hasTrip(order.type) ? segments.map(segmentText).join('\n') : pnr
+  return [pnr, ...(hasTrip(order.type) ? segments.map(segmentText) : [])].filter(Boolean).join('\n')
 }

@@ -13,7 +13,7 @@ export interface Workplace {
 
 // The draft that a form opens with: that of `order`, or an empty one.
 export function firstDraft({ offices, operations }: Workplace, order?: Order): Draft {
-  const kind = offices[0]?.kind ?? 'rail'
+  const kind = operations[0] === 'change_ticket' ? 'rail' : (offices[0]?.kind ?? 'rail')
   return draftFrom(order ?? { type: operations[0] ?? 'query_av', params: { kind } }, kind)
 }
 
@@ -25,7 +25,8 @@ export function useWorkplace(): Resource<Workplace> {
     const member = membership.data
     if (member === undefined || !offices.data) return undefined
     const allowed = member?.status === 'active' ? member.operations : []
-    return { offices: allowed.length ? offices.data : [], operations: taskTypes.filter((type) => allowed.includes(type)) }
+    const hasRail = offices.data.some(({ kind }) => kind === 'rail')
+    return { offices: allowed.length ? offices.data : [], operations: taskTypes.filter((type) => allowed.includes(type) && (hasRail || type !== 'change_ticket')) }
   })
   return reactive({
     data,

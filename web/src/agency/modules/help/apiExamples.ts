@@ -59,6 +59,7 @@ export function apiExamplesFor(origin: string, date: string) {
     task_status: example('task_status', { task_id: 'T17' }, 'data', status),
     get_task: asTerminal(example('get_task', { wait: 25 }, 'data', task)),
     report_result: asTerminal(example('report_result', { task_id: 'T17', leaseId: 'L42', status: 'DONE', result: { flights } }, 'data', { standing: 'counted' })),
+    change_ticket: example('change_ticket', { pnr, from: 'VNP', to: 'AOH', date, train: 'G3', class: 'M', maxFare: '400.00' }),
     rail: example('book_pnr', { from: 'VNP', to: 'AOH', date, train: 'G1', class: 'O', passengers: travellers }),
   }
 }

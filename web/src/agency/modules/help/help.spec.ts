@@ -15,9 +15,9 @@ describe('the articles', () => {
     expect(shape(en)).toEqual(shape(zh))
   })
 
-  it('describe the eleven paths of the manual, each with an example', () => {
+  it('describe the paths of the manual, each with an example', () => {
     const paths = [...new Set((signingManual + terminalManual).match(/\/api\/[a-z]+_\w+/g))]
-    expect(paths).toHaveLength(11)
+    expect(paths).toHaveLength(12)
     expect(all(zh).flatMap(({ path, example }) => (path && example ? [path] : [])).sort()).toEqual(paths.sort())
   })
 

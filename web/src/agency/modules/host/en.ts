@@ -8,7 +8,7 @@ export default {
     text: "It talks to this server's own rail reservation host, and you have no rail office. For flights, submit a task: your terminals carry it out in their reservation system.",
   },
   notPermitted: {
-    heading: 'You need all eight operations',
+    heading: 'You need all operations',
     text: 'Host commands can do everything, so they are open only to users who may use every operation. Ask your administrator, or submit a task.',
   },
   areas: 'Work areas',

@@ -2,7 +2,7 @@ export default {
   title: '主机终端',
   description: '用指令直接查询、预订火车票并出票。',
   noRail: { heading: '主机终端只用于铁路 Office', text: '它连接的是本服务器的铁路订座主机，而您没有铁路 Office。机票业务请提交任务，由您的终端在航空订座系统中执行。' },
-  notPermitted: { heading: '需要全部八项业务权限', text: '主机指令可以办理所有业务，因此只对拥有全部权限的用户开放。请联系管理员，或改为提交任务。' },
+  notPermitted: { heading: '需要全部业务权限', text: '主机指令可以办理所有业务，因此只对拥有全部权限的用户开放。请联系管理员，或改为提交任务。' },
   areas: '工作区',
   area: '工作区 {area}',
   screen: '主机屏幕',

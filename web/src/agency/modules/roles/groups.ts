@@ -2,7 +2,7 @@ import type { Permission } from '@/console/modules/access/api'
 
 // The first pattern that fits a permission's name decides its group, so narrow ones come first.
 const patterns = {
-  operations: /^(queryAv|bookPnr|extractPnr|cancelPassenger|cancelPnr|issueTicket|extractTicketNo|authorizePnr)$/,
+  operations: /^(queryAv|bookPnr|extractPnr|cancelPassenger|cancelPnr|issueTicket|extractTicketNo|authorizePnr|changeTicket)$/,
   billing: /Fund|Entries|Days|Price|TopUp|Statistics|Table/,
   integration: /Key|Secret|Call|Endpoint/,
   tasks: /Task/,

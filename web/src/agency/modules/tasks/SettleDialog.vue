@@ -12,7 +12,7 @@ import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
 import UiNotice from '@/ui/UiNotice.vue'
 import { isWrite } from '../../shared/tasks'
-import { yuan } from '../../shared/yuan'
+import { inLedgerCurrency, ledgerAmount } from '../../shared/ledgerMoney'
 import { retryTask, settleTask, type TaskDetail } from './api'
 import { bookingOf } from './booking'
 import { isFareInReview } from './fareReview'
@@ -28,12 +28,13 @@ const { t } = useI18n()
 const access = useAccessStore()
 const isOwn = task.user === useSessionStore().username
 const isTicketing = task.type === 'issue_ticket'
+const isChange = task.type === 'change_ticket'
 const isCancellation = task.type === 'cancel_passenger' || task.type === 'cancel_pnr'
 const hasLimit = Number(task.fare_most) > 0
 const isAmount = (text: string): boolean => /^\d+(\.\d{1,4})?$/.test(amountOf(text))
 const isIssued = isFareInReview(task)
 const verdicts = (['done', 'not_done', 'again'] as const).filter((each) => (each === 'again' ? access.may('retryTask') && !isIssued : !isOwn && access.may('settleTask')))
-const amountOf = (text: string): string => typedCode(text).replace(/^¥|元$|,(?=\d{3}\b)/g, '').replace('。', '.')
+const amountOf = (text: string): string => typedCode(text).replace(/^\p{Sc}|元$|,(?=\d{3}\b)/gu, '').replace('。', '.')
 const reported = isIssued ? bookingOf(task.result).tickets.filter(({ number }) => number).length : 0
 
 const form = useForm({ verdict: '' as Verdict | '', pnr: '', fare: task.fare_reported ? String(Number(task.fare_reported)) : '', refund: '', tickets: String(reported || 1), ticket_numbers: '', reason: '', checked: false }, {
@@ -41,7 +42,7 @@ const form = useForm({ verdict: '' as Verdict | '', pnr: '', fare: task.fare_rep
     const isDone = verdict === 'done'
     return {
       pnr: isDone && task.type === 'book_pnr' && !/^[A-Z0-9]{5,6}$/.test(typedCode(pnr)) && t('a.tasks.invalid.pnr'),
-      fare: isDone && isTicketing && !isAmount(fare) && t('c.ui.invalidAmount', { example: '500' }),
+      fare: isDone && (isTicketing || isChange) && !isAmount(fare) && t('c.ui.invalidAmount', { example: '500' }),
       refund: isDone && refund.trim() !== '' &&
         (task.is_office_lent && Number(amountOf(refund)) > 0 ? t('a.tasks.settle.lentOffice', { office: task.office }) : !isAmount(refund) && t('c.ui.invalidAmount', { example: '500' })),
       ticket_numbers: isDone && !ticketNumbersIn(numbers) && t('a.tasks.settle.invalidNumbers'),
@@ -60,6 +61,7 @@ const form = useForm({ verdict: '' as Verdict | '', pnr: '', fare: task.fare_rep
         reason,
         ...(task.type === 'book_pnr' && { pnr: typedCode(pnr) }),
         ...(isTicketing && { fare: amountOf(fare), ...(numbers?.length ? { ticket_numbers: numbers } : { tickets: Number(typedCode(tickets)) }) }),
+        ...(isChange && { fare: amountOf(fare) }),
         ...(refund.trim() !== '' && { refund: amountOf(refund) }),
       })
     }
@@ -93,7 +95,7 @@ const summary = computed(() => [t(`a.ui.types.${task.type}`), task.pnr, task.off
         <input v-model="form.values.verdict" type="radio" name="verdict" :value="verdict" class="mt-1 size-4 shrink-0" />
         <span>
           <span class="font-medium">{{ t(`a.tasks.settle.verdicts.${verdict}`) }}</span>
-          <span class="block text-sm text-muted">{{ t(`a.tasks.settle.effects.${verdict}`, { fee: yuan(task.fee) }) }}</span>
+          <span class="block text-sm text-muted">{{ t(`a.tasks.settle.effects.${verdict}`, { fee: ledgerAmount(task.fee) }) }}</span>
         </span>
       </label>
       <p v-if="form.errors.verdict" role="alert" class="text-danger">{{ t('a.tasks.settle.alreadyPaid') }}</p>
@@ -114,14 +116,15 @@ const summary = computed(() => [t(`a.ui.types.${task.type}`), task.pnr, task.off
         <FormField v-else v-model="form.values.tickets" :label="t('a.tasks.ticketCount')" :error="form.errors.tickets" inputmode="numeric" />
         <FormField
           v-model="form.values.fare"
-          :label="t('a.tasks.settle.fare')"
-          :hint="hasLimit ? t('a.tasks.settle.fareHint', { most: yuan(task.fare_most) }) : t('a.tasks.settle.noLimitHint')"
+          :label="t('a.tasks.settle.fare', inLedgerCurrency())"
+          :hint="hasLimit ? t('a.tasks.settle.fareHint', { most: ledgerAmount(task.fare_most) }) : t('a.tasks.settle.noLimitHint')"
           :error="form.errors.fare && isAmount(form.values.fare) && Number(amountOf(form.values.fare)) > Number(task.fare_most) ? t('a.tasks.settle.userShort', { user: task.user }) : form.errors.fare"
           inputmode="decimal"
           autocomplete="off"
         />
       </div>
-      <FormField v-if="isCancellation" v-model="form.values.refund" :label="t('a.tasks.settle.refund')" :hint="t('a.tasks.settle.refundHint')" :error="refundError" inputmode="decimal" autocomplete="off" />
+      <FormField v-if="isChange" v-model="form.values.fare" :label="t('a.tasks.settle.surcharge')" :hint="t('a.tasks.settle.fareHint', { most: ledgerAmount(task.fare_most) })" :error="form.errors.fare" inputmode="decimal" autocomplete="off" />
+      <FormField v-if="isCancellation" v-model="form.values.refund" :label="t('a.tasks.settle.refund', inLedgerCurrency())" :hint="t('a.tasks.settle.refundHint')" :error="refundError" inputmode="decimal" autocomplete="off" />
     </template>
     <FormField v-model="form.values.reason" :label="t('a.tasks.reason')" :hint="t('a.tasks.reasonHint')" :error="form.errors.reason" maxlength="160" />
     <CheckField v-if="mustCheck" v-model="form.values.checked" :label="t('a.tasks.settle.checked')" />

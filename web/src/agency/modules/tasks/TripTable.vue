@@ -2,10 +2,13 @@
 // Flights or trains with their times, classes and seats. `query` has the limits of an availability.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import StatusTag from '@/console/ui/StatusTag.vue'
+import { duration } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
+import CabinFares from './CabinFares.vue'
 import { isEmpty, type JsonObject } from './resultShape'
 import TripEnds from './TripEnds.vue'
-import { withinLimits, type Cabin, type Trip } from './trips'
+import { isOnSale, withinLimits, type Cabin, type Fare, type Trip } from './trips'
 import { useFieldText } from './useFieldText'
 
 const { trips, query = undefined } = defineProps<{ trips: Trip[]; label: string; query?: JsonObject }>()
@@ -25,6 +28,11 @@ const hasCabins = computed(() => trips.some(({ cabins }) => cabins.length))
 
 const signs = new Map([['A', 'plenty'], ['0', 'none'], ['L', 'waitlist'], ['Q', 'request'], ['R', 'request'], ['S', 'closed'], ['C', 'closed'], ['X', 'closed']])
 const isUnavailable = ({ seats }: Cabin): boolean => signs.has(seats) && seats !== 'A'
+const hasChoice = (fares: Fare[]): boolean => fares.length > 1 || fares.some(({ refundable, changeable }) => refundable === false || changeable === false)
+function disruptionText({ disruption, delayMinutes }: Trip): string {
+  if (disruption === 'cancelled') return t('a.tasks.result.trainCancelled')
+  return disruption === 'delayed' && delayMinutes > 0 ? t('a.tasks.result.late', { time: duration(delayMinutes) }) : text.value('status', disruption)
+}
 function seatsText(seats: string): string {
   if (!query) return `${text.label('seat')} ${seats}`
   if (signs.has(seats)) return t(`a.tasks.seats.${signs.get(seats)}`)
@@ -46,15 +54,17 @@ function seatsText(seats: string): string {
         <tr v-for="(trip, index) in rows.slice(0, limit)" :key="index" class="grid-cols-2 gap-2 border-t border-line align-top @max-lg:grid @max-lg:py-3 @lg:*:py-3 @lg:*:not-last:pe-4">
           <td>
             <span class="block font-semibold">{{ trip.number }}</span>
+            <StatusTag v-if="trip.disruption" :tone="trip.disruption === 'cancelled' ? 'danger' : 'warn'">{{ disruptionText(trip) }}</StatusTag>
             <span v-if="trip.status" class="block">{{ text.value('status', trip.status) }}</span>
             <span v-for="(value, key) in trip.rest" :key="key" class="block text-sm whitespace-pre-line text-muted">{{ text.label(key) }} {{ text.value(key, value, trip.rest['currency']) }}</span>
           </td>
           <td v-if="hasEnds" class="@max-lg:text-end"><TripEnds :trip="trip" /></td>
           <td v-if="hasCabins" class="col-span-2">
-            <ul class="flex flex-wrap gap-1.5 text-sm">
+            <ul v-if="!query || isOnSale(trip)" class="flex flex-wrap items-start gap-1.5 text-sm">
               <li v-for="(cabin, at) in trip.cabins" :key="at" class="rounded-lg border border-line px-2.5 py-1" :class="isUnavailable(cabin) ? 'border-dashed text-muted' : 'bg-paper'">
                 <b class="font-semibold">{{ text.value(trip.isTrain ? 'class' : 'cabin', cabin.code) }}</b> {{ cabin.seats && seatsText(cabin.seats) }}
-                <span v-if="cabin.fare" class="block tabular-nums">{{ text.value('fare', cabin.fare, cabin.rest['currency'] ?? trip.rest['currency']) }}</span>
+                <CabinFares v-if="cabin.fares && hasChoice(cabin.fares)" :fares="cabin.fares" />
+                <span v-else-if="cabin.fare" class="block tabular-nums">{{ text.value('fare', cabin.fare, cabin.rest['currency'] ?? trip.rest['currency']) }}</span>
                 <span v-if="!isEmpty(cabin.rest)" class="block text-muted">{{ text.value('', cabin.rest) }}</span>
               </li>
             </ul>

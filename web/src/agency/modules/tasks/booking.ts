@@ -1,4 +1,5 @@
 // The booking and the tickets in a result.
+import { ledger } from '../../shared/ledgerMoney'
 import { Fields, isObject, isText, unwrapped, type JsonObject } from './resultShape'
 import { tripOf, type Trip } from './trips'
 
@@ -64,13 +65,13 @@ export function bookingOf(result: unknown): Booking {
   const passengers = listOf(fields.take('passengers', (list) => listOf(list).every((each) => isObject(each) || typeof each === 'string')))
   const tickets = withPassengers(takeTickets(fields), passengers.map((each) => ticketOf(isObject(each) ? each : { name: each })))
   // The fare of a lone flight belongs to its row.
-  const names = !pnr && tripOf(fields.rest) ? [] : ['fare', 'tax', 'total', 'refund', 'credited', 'timelimit']
+  const names = !pnr && tripOf(fields.rest) ? [] : ['fare', 'tax', 'total', 'topay', 'fee', 'refund', 'credited', 'timelimit']
   const figures = Object.fromEntries(names.map((name) => [name, fields.text(name)] as const).filter(([, text]) => text))
   if (figures['total'] === figures['fare']) delete figures['total']
   const lines = fields.take('elements', (list) => Array.isArray(list) && list.every((each) => isObject(each) && typeof each['text'] === 'string')) as JsonObject[] | undefined
   const elements = lines?.map(({ text }, index) => `${String(index + 1).padStart(2)}.${text}\n`).join('')
   return {
-    pnr, figures, tickets, status: pnr && fields.text('status'), currency: fields.text('currency') || 'CNY',
+    pnr, figures, tickets, status: pnr && fields.text('status'), currency: fields.text('currency') || ledger.currency,
     rest: isObject(object) ? { ...fields.rest, ...(elements && { elements }) } : value,
   }
 }

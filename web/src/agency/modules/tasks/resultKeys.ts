@@ -26,7 +26,7 @@ const aliases = {
   tickets: 'ticketlist ticketnos ticketnumbers',
   ticketno: 'ticket ticketnumber tktno tkt 票号',
   timelimit: 'expiresat tktl ticketingdeadline deadline 出票时限',
-  status: 'state 状态',
+  status: 'state trainstatus 状态',
   message: 'msg',
   remark: 'remarks note 备注',
   screen: 'raw rawtext',

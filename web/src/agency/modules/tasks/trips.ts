@@ -1,11 +1,24 @@
 // Flights and trains in a result: the rows of an availability, or the segments of a booking.
+import { offerName } from './offerName'
 import { Fields, isEmpty, isObject, isScalar, isText, type JsonObject } from './resultShape'
+
+// One of the operator's fares for a class.
+export interface Fare {
+  product: string
+  name: unknown
+  name_en: unknown
+  price: string
+  free?: number
+  refundable?: boolean
+  changeable?: boolean
+}
 
 export interface Cabin {
   code: string
   // A count, or a host's sign such as A.
   seats: string
   fare: string
+  fares?: Fare[]
   rest: JsonObject
 }
 
@@ -17,7 +30,12 @@ export interface Trip {
   date: string
   departs: string
   arrives: string
+  // Of the seats in a booking.
   status: string
+  // Of the train, unless it runs as planned.
+  disruption?: 'delayed' | 'cancelled' | 'closed'
+  delayMinutes: number
+  expected: string[]
   cabins: Cabin[]
   rest: JsonObject
 }
@@ -38,7 +56,8 @@ function cabinOf(fields: Fields, name = ''): Cabin {
   const letter = fields.text('letter')
   const code = name || fields.text('cabin') || fields.text('class') || fields.text('code') || fields.text('name')
   fields.take('standing', (count) => count === 0)
-  return { code: letter || code, seats: fields.text('seats') || fields.text('count') || fields.text('seat'), fare: fields.text('fare'), rest: fields.rest }
+  const fares = fields.take('fares', (list) => Array.isArray(list) && list.every((each) => isObject(each) && 'product' in each && isText(each['price']))) as Fare[] | undefined
+  return { code: letter || code, fares, seats: fields.text('seats') || fields.text('count') || fields.text('seat'), fare: fields.text('fare'), rest: fields.rest }
 }
 
 // From "F2 YA", {"Y": 9}, {"Y": {"seats": 9}}, or a list of objects.
@@ -60,6 +79,17 @@ function takeCabins(fields: Fields): Cabin[] {
   return code || seats || fare ? [{ code, seats, fare, rest: {} }] : []
 }
 
+// Of this server's host, which says some things twice: as fields, and as lines of its screen.
+function takeRailDetails(fields: Fields): JsonObject {
+  fields.take('feefree', (isFree) => isFree === false)
+  fields.take('segment')
+  fields.take('people', () => 'names' in fields.rest)
+  const code = fields.text('product')
+  const product = offerName({ name: fields.text('productname'), name_en: fields.text('productnameen') }) || code
+  const changes = [fields.take('changes') ?? []].flat().filter((line) => !/^(TRAIN CANCELLED|DELAYED|PLATFORM|REFUND OR CHANGE)/.test(String(line)))
+  return { ...(product && { product }), ...(changes.length > 0 && { changes }) }
+}
+
 export function tripOf(value: unknown): Trip | undefined {
   if (!isObject(value)) return undefined
   const fields = new Fields(value)
@@ -71,15 +101,22 @@ export function tripOf(value: unknown): Trip | undefined {
   const departs = timeOf(fields.text('departs') || fields.text('from', isTime))
   const date = fields.text('date') || departs.day
   const arrives = timeOf(fields.text('arrives') || fields.text('to', isTime), date)
-  for (const internal of ['line', 'departureid']) fields.take(internal)
+  for (const internal of ['line', 'departureid', 'ticketid']) fields.take(internal)
   fields.take('stops', (count) => count === 0)
+  const running = train ? fields.text('status', (state) => typeof state === 'string' && /^(on_time|delayed|cancelled|closed)$/.test(state)) : ''
+  const disruption = (['delayed', 'cancelled', 'closed'] as const).find((each) => each === running)
+  const delayMinutes = Number(fields.take('delayminutes', Number.isInteger) ?? 0)
+  const expected = ['expecteddepartsat', 'expectedarrivesat'].map((name) => timeOf(fields.text(name, isTime), date).clock).filter(Boolean)
+  const details = running ? takeRailDetails(fields) : {}
   const cabins = takeCabins(fields)
   const seat = fields.take('seats', Array.isArray)
   return {
     isTrain: train !== '', number: number.startsWith(airline) ? number : airline + number, from: fields.text('from'), to: fields.text('to'),
-    date, departs: departs.clock, arrives: arrives.clock, status: fields.text('status'), cabins, rest: seat ? { seat, ...fields.rest } : fields.rest,
+    date, departs: departs.clock, arrives: arrives.clock, status: fields.text('status'), disruption, delayMinutes, expected, cabins, rest: { ...(seat !== undefined && { seat }), ...fields.rest, ...details },
   }
 }
+
+export const isOnSale = ({ disruption }: Trip): boolean => disruption !== 'cancelled' && disruption !== 'closed'
 
 // Nothing unless all of the value is flights or trains. Rows that differ only in their cabin become one.
 export function tripsOf(value: unknown): Trip[] | undefined {
@@ -99,7 +136,7 @@ export function withinLimits(trips: Trip[], { maxFare, trainTypes }: JsonObject)
   const most = Number(maxFare) || Infinity
   return trips.flatMap((trip) => {
     const isOtherType = trip.isTrain && typeof trainTypes === 'string' && !trainTypes.includes(trip.number.charAt(0).toUpperCase().replace(/\d/, '0'))
-    const cabins = trip.cabins.filter(({ fare }) => !(Number(fare.replace(/[¥￥,元]|CNY/g, '')) > most))
+    const cabins = trip.cabins.filter(({ fare, fares }) => !(Number(fare.replace(/[\p{Sc},元]|[A-Z]{3}/gu, '')) > most) || fares?.some(({ price }) => Number(price) <= most))
     return isOtherType || (trip.cabins.length > 0 && cabins.length === 0) ? [] : [{ ...trip, cabins }]
   })
 }

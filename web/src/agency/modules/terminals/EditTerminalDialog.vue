@@ -5,7 +5,7 @@ import { useForm } from '@/console/composables/useForm'
 import CheckField from '@/console/ui/CheckField.vue'
 import FormDialog from '@/console/ui/FormDialog.vue'
 import FormField from '@/console/ui/FormField.vue'
-import { taskTypes } from '../../shared/tasks'
+import { impliedTypes, taskTypes } from '../../shared/tasks'
 import { changeTerminal, type Terminal } from './api'
 import { isPid, labelOf, splitList, typedPid } from './terminalText'
 
@@ -60,7 +60,8 @@ const form = useForm(
       <legend class="font-medium">{{ $t('a.terminals.types') }}</legend>
       <div class="grid grid-cols-2 gap-x-3 sm:grid-cols-4">
         <label v-for="type in taskTypes" :key="type" class="flex cursor-pointer items-center gap-2 py-1.5">
-          <input v-model="form.values.types" type="checkbox" :value="type" class="size-5 shrink-0" />{{ $t(`a.ui.types.${type}`) }}
+          <input v-if="impliedTypes(form.values.types).includes(type)" type="checkbox" checked disabled class="size-5 shrink-0" />
+          <input v-else v-model="form.values.types" type="checkbox" :value="type" class="size-5 shrink-0" />{{ $t(`a.ui.types.${type}`) }}
         </label>
       </div>
       <p v-if="form.errors.types" role="alert" class="text-sm text-danger">{{ form.errors.types }}</p>

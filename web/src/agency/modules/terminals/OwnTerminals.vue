@@ -11,7 +11,7 @@ import DataTable from '@/console/ui/DataTable.vue'
 import FilterBar from '@/console/ui/FilterBar.vue'
 import FormField from '@/console/ui/FormField.vue'
 import { useLive } from '../../shared/live'
-import { taskTypes } from '../../shared/tasks'
+import { allowedTypes, taskTypes } from '../../shared/tasks'
 import { listOwnTerminals, type OwnTerminal } from './api'
 import TerminalStatus from './TerminalStatus.vue'
 import { labelOf, splitList, statusOf } from './terminalText'
@@ -28,7 +28,7 @@ function matches({ office, pid, name, group }: OwnTerminal): boolean {
   return splitList(url.q.toLowerCase()).every((word) => text.includes(word))
 }
 
-const typesText = ({ types }: OwnTerminal): string => (types.length === taskTypes.length ? t('c.ui.all') : types.map((type) => t(`a.ui.types.${type}`)).join(' · '))
+const typesText = ({ types }: OwnTerminal): string => (allowedTypes(types).length === taskTypes.length ? t('c.ui.all') : allowedTypes(types).map((type) => t(`a.ui.types.${type}`)).join(' · '))
 const columns = computed((): Column<OwnTerminal>[] => [
   { id: 'pid', header: t('a.terminals.officeAndPid'), text: labelOf, sortable: true },
   { id: 'name', header: t('a.terminals.name'), sortable: true },

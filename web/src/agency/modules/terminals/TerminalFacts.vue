@@ -3,13 +3,15 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
 import DetailList from '@/console/ui/DetailList.vue'
-import { taskTypes } from '../../shared/tasks'
+import { allowedTypes, taskTypes } from '../../shared/tasks'
 import type { Terminal } from './api'
 
 const props = defineProps<{ terminal: Terminal }>()
 
 const { t } = useI18n()
 const format = useFormat()
+
+const featuresText = ({ features }: Terminal): string => features.map((name) => t(`a.terminals.features.${name}`)).join(' · ') || t('a.terminals.features.none')
 
 const items = computed(() => {
   const { terminal } = props
@@ -18,7 +20,8 @@ const items = computed(() => {
   const settings = terminal.status === 'deleted' ? [] : [
     { label: t('a.terminals.protocol'), value: t(terminal.simple ? 'a.terminals.simple' : 'a.terminals.standard') },
     { label: t('a.terminals.group'), value: terminal.group },
-    { label: t('a.terminals.types'), value: types.length === taskTypes.length ? t('c.ui.all') : types.map((type) => t(`a.ui.types.${type}`)).join(' · ') },
+    { label: t('a.terminals.types'), value: allowedTypes(types).length === taskTypes.length ? t('c.ui.all') : allowedTypes(types).map((type) => t(`a.ui.types.${type}`)).join(' · ') },
+    { label: t('a.terminals.features.label'), value: terminal.office_kind === 'rail' ? featuresText(terminal) : '' },
     ...(['slots', 'queue', 'weight'] as const).map((name) => ({ label: t(`a.terminals.${name}`), value: terminal[name] })),
     { label: t('a.terminals.addresses'), value: terminal.addresses.join(', ') || t('a.terminals.anyAddress') },
   ]

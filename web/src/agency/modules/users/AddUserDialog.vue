@@ -21,7 +21,7 @@ const { t } = useI18n()
 const branches = useBranches()
 const access = useAccessStore()
 
-const form = useForm({ username: '', password: '', email: '', name: '', company: '', phone: '', scope, types: [...taskTypes], offices: [] as string[], administrator: false }, {
+const form = useForm({ username: '', password: '', email: '', name: '', company: '', phone: '', scope, types: taskTypes.filter((type): boolean => type !== 'change_ticket'), offices: [] as string[], administrator: false }, {
   validate: (values) => ({
     username: !usernameOk(cleanUsername(values.username)) && t('account.usernameInvalid'),
     password: !passwordOk(values.password) && t('account.passwordShort'),

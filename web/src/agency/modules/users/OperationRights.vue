@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Which of the eight operations a member may submit, and why.
+// Which operations a member may submit, and why.
 import { Check, Minus } from 'lucide-vue-next'
 import { taskTypes } from '../../shared/tasks'
 import type { Member } from './api'

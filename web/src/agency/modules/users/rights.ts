@@ -1,4 +1,4 @@
-import type { TaskType } from '../../shared/tasks'
+import { allowedTypes, type TaskType } from '../../shared/tasks'
 import type { Member } from './api'
 
 export type Reason = 'granted' | 'byRole' | 'disabled' | 'waiting' | 'notSelected' | 'noRole'
@@ -10,7 +10,7 @@ export function reasonFor(member: Member, type: TaskType): Reason {
   if (member.operations.includes(type)) return member.granted ? 'granted' : 'byRole'
   const status = statusOf(member)
   if (status !== 'active') return status
-  return member.types.includes(type) ? 'noRole' : 'notSelected'
+  return allowedTypes(member.types).includes(type) ? 'noRole' : 'notSelected'
 }
 
 // An active member whom neither an administrator nor a role has granted anything is as good as waiting.

@@ -192,6 +192,8 @@ export default {
           ['42208', 'The service, class or date is not on sale.'],
           ['42209', 'The booking has no such passenger.'],
           ['42210', 'The booking was cancelled or has expired.'],
+          ['42211', 'The passengers already have tickets for this ride.'],
+          ['42212', 'None of your terminals supports this task or its options.'],
           ['42901', 'Too many requests, or the server is busy. Sign again after a few seconds.'],
           ['50001', 'The task failed for another reason, or the server had an error. After a server error, repeat with the same `requestId`.'],
           ['50301', 'The task is waiting because no suitable terminal is online.'],

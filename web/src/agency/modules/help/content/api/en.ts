@@ -18,7 +18,7 @@ export default [
   {
     title: 'Making a call',
     paragraphs: [
-      'There are eleven paths: eight submit a task, one asks for its status, and two are for terminals. POST a signed JSON object in UTF-8; the first nine also take a form or a query string. Amounts are decimal strings in CNY. Unknown parameters are rejected.',
+      'Paths submit a task, ask for its status, or are for terminals. POST a signed JSON object in UTF-8; all but the terminals’ also take a form or a query string. Amounts are decimal strings in the currency of your balance. Unknown parameters are rejected.',
       'A submission returns a `taskId` at once. Get the result by callback or from `/api/task_status`. The terminal decides what a result contains; the examples show the main fields of the recommended form.',
       'Paste this function into `bash` with your API key, and run the examples in order, with the PNR and task id that you get. They really book and ticket, and are charged. The function makes a new `requestId` each time; a real program must keep it when it retries.',
     ],
@@ -27,7 +27,7 @@ export default [
   },
   {
     title: 'Common parameters',
-    paragraphs: ['The first six are for signing methods A and B; method C has headers instead. The rest apply to the eight paths that submit a task.'],
+    paragraphs: ['The first six are for signing methods A and B; method C has headers instead. The rest apply to the paths that submit a task.'],
     table: {
       head: parameters,
       rows: [
@@ -231,7 +231,7 @@ export default [
         ['`task_id`', 'Yes', 'The task’s `taskId`.'],
         ['`leaseId`', 'Yes', 'The task’s `leaseId`. A simple terminal may omit it.'],
         ['`status`', 'Yes', '`DONE`; `FAILED` if nothing was changed; `TRY_LATER` if a retry may help; `UNKNOWN` if you cannot tell; `NOT_DONE` after verifying.'],
-        ['`result`', 'No', 'Any JSON of up to 6 levels and 256 KiB. Its `code` says why it failed, such as `sold_out`, `no_pnr` or `price_changed`; its `refund` is what a cancellation returned.'],
+        ['`result`', 'No', 'Any JSON of up to 10 levels and 256 KiB. Its `code` says why it failed, such as `sold_out`, `no_pnr` or `price_changed`; its `refund` is what a cancellation returned.'],
         ['`error_message`', 'No', 'Why it failed, in up to 4,096 bytes.'],
         ['`pnr`', 'No', 'The PNR that was made or used. It may stand in `result`.'],
         ['`tickets` `fare`', 'No', 'The number of tickets issued and their cost. They may stand in `result`. A missing fare, or one above the limit, goes to review.'],
@@ -254,9 +254,29 @@ export default [
         ['`class`', 'Required to book: `O` second, `M` first or `9` business.'],
         ['`trainTypes`', 'For a search: the first letters of the trains, such as `GD`.'],
         ['`passengers`', '1 to 9, each with `name`, `idNo` and `idType`.'],
+        ['`.type` `.extras`', 'To book: `ADT`, `CHD`, `INF` or an operator’s code, and a list of codes of extras. A search lists the codes.'],
+        ['`product` `promoCode`', 'To book: the code of a fare, and a promo code.'],
         ['`kind`', '`air` or `rail`. Required if you have both kinds of office and nothing else decides.'],
       ],
     },
     example: 'rail',
+  },
+  {
+    title: 'Change rail tickets',
+    path: '/api/change_ticket',
+    isForRail: true,
+    paragraphs: ['Replaces the tickets of one ride. Above the limit it fails with 42203, and the result has the `price`. Other usual failures: 42202, 42209, 42211.'],
+    table: {
+      head: parameters,
+      rows: [
+        pnr,
+        ['`from` `to` `date` `train` `class`', 'Yes', 'The new ride.'],
+        ['`product`', 'No', 'The code of a fare.'],
+        ['`passengers`', 'No', 'Those who change, each with a `name`; by default everybody.'],
+        ['`segment`', 'No', 'The number of the old ride, if its stations differ and there are several.'],
+        ['`maxFare`', 'No', 'The most to pay, with the fee; by default 0.'],
+      ],
+    },
+    example: 'change_ticket',
   },
 ] satisfies Article[]

@@ -18,7 +18,7 @@ export default [
   {
     title: '调用方法',
     paragraphs: [
-      '接口共 11 个：8 个提交任务，1 个查询任务，2 个供终端使用。请求一律 POST 一个 UTF-8 的 JSON 对象并签名；前 9 个也接受表单和查询字符串。金额是以元为单位的十进制字符串，未知的参数会被拒绝。',
+      '接口分三类：提交任务、查询任务和供终端使用。请求一律 POST 一个 UTF-8 的 JSON 对象并签名；前两类也接受表单和查询字符串。金额是十进制字符串，币种与余额相同，未知的参数会被拒绝。',
       '提交后立即得到 `taskId`，结果通过回调或 `/api/task_status` 获取。结果的内容由终端决定，下面各例列出的是推荐格式的主要字段。',
       '把下面的函数粘贴到 `bash`，填入您的 API 密钥，即可依次运行各个示例；PNR 和任务编号请换成您得到的。示例会真实预订、出票并计费。该函数每次生成新的 `requestId`，正式程序重试时必须沿用原来的。',
     ],
@@ -27,7 +27,7 @@ export default [
   },
   {
     title: '公共参数',
-    paragraphs: ['前 6 项用于签名方式 A 和 B，方式 C 改用请求头。其余适用于 8 个提交任务的接口。'],
+    paragraphs: ['前 6 项用于签名方式 A 和 B，方式 C 改用请求头。其余适用于提交任务的接口。'],
     table: {
       head: parameters,
       rows: [
@@ -231,7 +231,7 @@ export default [
         ['`task_id`', '是', '领到的 `taskId`。'],
         ['`leaseId`', '是', '领到的 `leaseId`。简易终端可以省略。'],
         ['`status`', '是', '`DONE` 已办成；`FAILED` 没有任何变更；`TRY_LATER` 没有变更，可以重试；`UNKNOWN` 无法确定；`NOT_DONE` 经核实没有办成。'],
-        ['`result`', '否', '任意 JSON，最多 6 层、256 KiB。失败时可用其中的 `code` 说明原因，如 `sold_out`、`no_pnr`、`price_changed`；取消时用 `refund` 回报退款。'],
+        ['`result`', '否', '任意 JSON，最多 10 层、256 KiB。失败时可用其中的 `code` 说明原因，如 `sold_out`、`no_pnr`、`price_changed`；取消时用 `refund` 回报退款。'],
         ['`error_message`', '否', '失败原因，最多 4096 字节。'],
         ['`pnr`', '否', '生成或用到的 PNR，也可以写在 `result` 中。'],
         ['`tickets` `fare`', '否', '出票的张数和票款，也可以写在 `result` 中。缺少票款或超过上限时转人工处理。'],
@@ -254,9 +254,29 @@ export default [
         ['`class`', '席别，预订时必填：`O` 二等座、`M` 一等座、`9` 商务座。'],
         ['`trainTypes`', '查询时只要这些字头的车次，如 `GD`。'],
         ['`passengers`', '1 至 9 位旅客，各有 `name`、`idNo` 和 `idType`。'],
+        ['`.type` `.extras`', '预订时的票种（`ADT`、`CHD`、`INF` 或运营方的代码）和附加服务代码列表。代码见查询结果。'],
+        ['`product` `promoCode`', '预订时的票价产品代码和优惠码。'],
         ['`kind`', '`air` 或 `rail`。两类 Office 都有而其他参数无法区分时必填。'],
       ],
     },
     example: 'rail',
+  },
+  {
+    title: '铁路改签',
+    path: '/api/change_ticket',
+    isForRail: true,
+    paragraphs: ['改签一程的车票。补款超过上限时以 42203 失败，结果中的 `price` 是报价。其他常见失败：42202、42209、42211。'],
+    table: {
+      head: parameters,
+      rows: [
+        pnr,
+        ['`from` `to` `date` `train` `class`', '是', '新行程。'],
+        ['`product`', '否', '票价产品代码。'],
+        ['`passengers`', '否', '改签的旅客，各有 `name`；默认全部。'],
+        ['`segment`', '否', '原行程的序号。有多程且起止站不同时填写。'],
+        ['`maxFare`', '否', '补款上限，含改签费；默认为 0。'],
+      ],
+    },
+    example: 'change_ticket',
   },
 ] satisfies Article[]
