@@ -33,6 +33,7 @@ class Clients(ServerTest):
             ("cancel_pnr", ["KQ7F3M"], {"pnr": "KQ7F3M"}),
             ("issue_ticket", ["KQ7F3M", 1280.1], {"pnr": "KQ7F3M", "maxFare": "1280.1000"}),
             ("issue_ticket", ["KQ7F3M", Decimal(0)], {"pnr": "KQ7F3M", "maxFare": "0.0000"}),
+            ("change_ticket", ["KQ7F3M", {"train": "G3"}, 20], {"train": "G3", "pnr": "KQ7F3M", "maxFare": "20.0000"}),
             ("extract_ticket_no", ["KQ7F3M"], {"pnr": "KQ7F3M"}),
             ("authorize_pnr", ["KQ7F3M", "SHA002"], {"pnr": "KQ7F3M", "office": "SHA002"}),
         ]:

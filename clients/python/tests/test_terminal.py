@@ -106,6 +106,17 @@ class Terminals(ServerTest):
         self.assertEqual(report, {**expected, "result": result})
         self.assertFalse((self.folder / "report.json").exists())
 
+    def test_only_what_the_program_handles_is_declared(self):
+        self.run_terminal(book_pnr=print)
+        self.run_terminal(book_pnr=print, change_ticket=print, booking_options=True)
+        features = [each.get("features") for each in self.sent(REGISTER)]
+        self.assertEqual(features, [None, ["booking_options", "change_ticket"]])
+
+    def test_a_change_reports_its_surcharge_also_after_an_older_server_refused_the_features(self):
+        self.replies[REGISTER] = [refused(40001)]
+        self.assertEqual(self.report_of("change_ticket", lambda task: {"fare": 40})["fare"], "40.0000")
+        self.assertEqual(["features" in each for each in self.sent(REGISTER)], [True, False])
+
     def test_the_command_log_is_bounded(self):
         report = self.report_of("extract_pnr", lambda task: [task.log(str(i), "屏" * 9000) for i in range(50)])
         self.assertEqual([each["command"] for each in report["log"]], ["48", "49"])

@@ -60,6 +60,7 @@ def _done(task: Task, result: object) -> dict[str, Any]:
         if task.type == "issue_ticket":
             tickets = result.get("tickets")
             report["tickets"] = len(tickets) if isinstance(tickets, (list, tuple)) else tickets
+        if task.type in ("issue_ticket", "change_ticket"):
             report["fare"] = result.get("fare")
     if "maxFare" in task.params and report.get("fare") is None:
         log.warning("task %s: the result has no fare, so staff must settle the task", task.id)

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class TaskOptions(TypedDict, total=False):
-    """Keyword arguments of all eight operations."""
+    """Keyword arguments of all operations."""
 
     request_id: str
     """Identifies the task for good. Pass your own to repeat a call safely after your program has restarted."""
@@ -89,9 +89,20 @@ class Client:
     def issue_ticket(
         self, pnr: str, max_fare: str | float | Decimal | None = None, **options: Unpack[TaskOptions]
     ) -> TaskStatus:
-        """Issues a booking's tickets for at most `max_fare` CNY. The default is the fare reported at booking."""
+        """Issues a booking's tickets for at most `max_fare`. The default is the fare reported at booking."""
         limit = {} if max_fare is None else {"maxFare": amount_text(max_fare)}
         return self._submit("issue_ticket", {"pnr": pnr, **limit}, options)
+
+    def change_ticket(
+        self,
+        pnr: str,
+        params: Mapping[str, Any],
+        max_fare: str | float | Decimal | None = None,
+        **options: Unpack[TaskOptions],
+    ) -> TaskStatus:
+        """Changes rail tickets to the ride in `params`, for a surcharge of at most `max_fare`. The default is 0."""
+        limit = {} if max_fare is None else {"maxFare": amount_text(max_fare)}
+        return self._submit("change_ticket", {**params, "pnr": pnr, **limit}, options)
 
     def extract_ticket_no(self, pnr: str, **options: Unpack[TaskOptions]) -> TaskStatus:
         """Reads a booking's ticket numbers."""

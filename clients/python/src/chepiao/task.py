@@ -12,7 +12,7 @@ from ._connection import encode
 _LOG_BYTES_MAX = 64 << 10
 
 READS = ("query_av", "extract_pnr", "extract_ticket_no")
-WRITES = ("book_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket", "authorize_pnr")
+WRITES = ("book_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket", "authorize_pnr", "change_ticket")
 
 
 @dataclass

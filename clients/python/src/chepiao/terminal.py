@@ -24,7 +24,7 @@ from ._reports import Reports
 from ._screen import Screenshot, send_screen
 from ._state import StateFile, locked_folder
 from ._version import VERSION
-from .errors import ChepiaoError, SetupError
+from .errors import ChepiaoError, InvalidRequest, SetupError
 from .task import READS, WRITES, Operation, Task
 
 log = logging.getLogger("chepiao")
@@ -93,6 +93,7 @@ class Terminal:
         *,
         verify: Mapping[str, Operation] | None = None,
         screenshot: Screenshot | None = None,
+        booking_options: bool = False,
         **operations: Operation,
     ) -> None:
         """Works until `stop`, Ctrl-C or SIGTERM. Pass one function per operation, such as `book_pnr=book`.
@@ -104,14 +105,20 @@ class Terminal:
         result if the work was done, and raises NothingChanged if it certainly was not. Otherwise a person checks.
 
         `screenshot` returns PNG or JPEG bytes, or text. During a task it is called on another thread.
+
+        Set `booking_options` if `book_pnr` honours a train's `product`, `promoCode`, and passengers' `type` and
+        `extras`. Otherwise the terminal gets no booking that has them.
         """
         verify = verify or {}
         _check_names(operations, READS + WRITES)
         _check_names(verify, WRITES)
+        features = ["booking_options"] if booking_options else []
+        if "change_ticket" in operations:
+            features.append("change_ticket")
         try:
             with locked_folder(self._folder), self._stopped_by_signals(), suppress(Stopped):
                 self._sign_in()
-                self._loop(operations, verify, screenshot)
+                self._loop(operations, verify, screenshot, features)
         except ChepiaoError as error:
             if self._exits_on_error:
                 sys.exit(f"error: {error}")
@@ -127,11 +134,15 @@ class Terminal:
         connection.sign_as(str(credentials["terminal_id"]), str(credentials["secret"]))
 
     def _loop(
-        self, operations: Mapping[str, Operation], verify: Mapping[str, Operation], screenshot: Screenshot | None
+        self,
+        operations: Mapping[str, Operation],
+        verify: Mapping[str, Operation],
+        screenshot: Screenshot | None,
+        features: list[str],
     ) -> None:
         # Before any poll: a poll tells the server that a simple terminal has given up its task.
         self._reports.deliver()
-        is_simple = self._register(operations).get("simple")
+        is_simple = self._register(operations, features).get("simple")
         wait = min(self._wait, _SIMPLE_WAIT_MAX) if is_simple else self._wait
         while not self._link.stopping.is_set():
             envelope = self._poll(wait)
@@ -155,11 +166,16 @@ class Terminal:
             self.stop()
             return self._link.call("/api/get_task", encode({"leases": []}), timeout=5)
 
-    def _register(self, operations: Mapping[str, Operation]) -> dict[str, Any]:
+    def _register(self, operations: Mapping[str, Operation], features: list[str]) -> dict[str, Any]:
         system = f"{platform.system()} {platform.release()}"[:40] + f", Python {platform.python_version()}"
-        body = encode({"version": f"chepiao-python {VERSION}", "system": system})
-        terms: dict[str, Any] = self._link.call("/api/v1/agent/register", body)["data"]
-        if missing := [name for name in terms["types"] if name not in operations]:
+        body = {"version": f"chepiao-python {VERSION}", "system": system}
+        terms: dict[str, Any] = {}
+        if features:
+            # An older server refuses the field, and has no tasks that need it.
+            with suppress(InvalidRequest):
+                terms = self._link.call("/api/v1/agent/register", encode({**body, "features": features}))["data"]
+        terms = terms or self._link.call("/api/v1/agent/register", encode(body))["data"]
+        if missing := [name for name in terms["types"] if name not in operations and name != "change_ticket"]:
             log.warning(
                 "no function for %s: such tasks fail unless you untick them on the terminal's page", ", ".join(missing)
             )
