@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Terminal } from '../../../test/drill/agency-office.mjs'
+import { until } from '../../../test/drill/disrupted-agency.mjs'
 import { writeLine } from '../../../test/drill/server.mjs'
 import { inDays } from './fixture.mjs'
 
@@ -48,8 +49,9 @@ async function sellAndChange({ open, step, t, server: { north, staff } }) {
   }
 
   await step('a search shows fares, extras, a delay and a cancellation', async () => {
-    const { journeys } = await staff('GET', `/journeys?from=VNP&to=AOH&date=${date}`)
-    const departure = (train) => journeys.find(({ legs }) => legs[0].service.number === train).legs[0].departure_id
+    const { task_id: id } = await north.api('POST', '/tasks', { type: 'query_av', params: { kind: 'rail', from: 'VNP', to: 'AOH', date } })
+    const { lines } = await until('the search', async () => (await north.api('GET', `/tasks/${id}`)).result)
+    const departure = (number) => lines.find(({ train }) => train === number).departure_id
     await staff('POST', `/admin/departures/${departure('X2')}/delay`, { minutes: 25 })
     await staff('POST', `/admin/departures/${departure('X3')}/cancel`, {})
     await agent.goto('/new-task')
