@@ -39,7 +39,7 @@ std::vector<element> elements_of(turn const&, draft const&);
 // The whole booking: what RT shows.
 page booking_page(turn const&, draft const&);
 
-// Who still travels on it, by their places among its people; all when nobody does.
+// Who still travels on it or can be rebooked, by their places among its people; all when nobody does.
 std::vector<std::size_t> travelling(draft const&);
 // Who is number n on the screen, from 1.
 asked<std::size_t> person_called(draft const&, int number);

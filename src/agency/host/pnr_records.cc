@@ -268,9 +268,27 @@ void pnr_records::prove(std::int64_t number) {
   file_.db.prepare("UPDATE pnrs SET proven = 1 WHERE number = ?").bind(1, number).run();
 }
 
-void pnr_records::forget_travelled(service_day before) {
+std::vector<pnr> pnr_records::travelled(service_day before, std::int64_t after, std::size_t limit) {
   auto const lock = std::lock_guard{file_.mutex};
-  file_.db.prepare("DELETE FROM pnrs WHERE last_day < ?").bind(1, std::int64_t{before.days}).run();
+  auto rows = file_.db.prepare(query("WHERE number > ? AND last_day < ? ORDER BY number LIMIT ?"));
+  rows.bind(1, after).bind(2, std::int64_t{before.days}).bind(3, static_cast<std::int64_t>(limit));
+  return read_all(rows);
+}
+
+void pnr_records::expire(std::span<std::int64_t const> numbers,
+                         std::span<std::pair<std::int64_t, service_day> const> postponed) {
+  auto const lock = std::lock_guard{file_.mutex};
+  auto all = transaction{file_.db};
+  for (auto const number : numbers) {
+    file_.db.prepare("DELETE FROM pnrs WHERE number = ?").bind(1, number).run();
+  }
+  for (auto const& [number, day] : postponed) {
+    file_.db.prepare("UPDATE pnrs SET last_day = ? WHERE number = ?")
+        .bind(1, std::int64_t{day.days})
+        .bind(2, number)
+        .run();
+  }
+  all.commit();
 }
 
 void pnr_records::forget(account_id account) {

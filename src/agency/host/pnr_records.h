@@ -66,7 +66,11 @@ class pnr_records {
   // Older ones of which nobody has seen yet whether the core knows their orders.
   std::vector<pnr> unproven(instant made_before, std::size_t limit);
   void prove(std::int64_t number);
-  void forget_travelled(service_day before);
+  // Those numbered above `after` whose last day is before this one, by their numbers.
+  std::vector<pnr> travelled(service_day before, std::int64_t after, std::size_t limit);
+  // Deletes the first ones, and gives the others a later last day. One transaction.
+  void expire(std::span<std::int64_t const> numbers,
+              std::span<std::pair<std::int64_t, service_day> const> postponed);
   void forget(account_id);
 
  private:
