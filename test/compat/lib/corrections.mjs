@@ -47,7 +47,42 @@ const withApplicationAlert = (body) => ({ ...body, notices: [{ kind: 'alert_appl
 // Outdated: the fees of a booking that had left the engine could go back only as a voucher.
 const withLateFees = (body, path) => ({ ...body, returnable_fees: [{ order_id: path.split('/')[3], amount: body.fees_for_voucher }] })
 
-export function correctedBody({ path, user, body: asRecorded }, recorded, manifest) {
+// Every release showed one PNR as cancelled, although LI/SI had been moved from X2 to X3. By PNR: the new ticket.
+const movedTickets = {
+  XW7FJ2: { number: '861-8837587138', changes: [] },
+  KV2SKW: { number: '861-2105654161', changes: [] },
+  NX875K: { number: '861-9862776627', changes: ['REFUND OR CHANGE WITHOUT FEE'] },
+}
+const onX3 = ({ departure_id: id, from, to, departs_at, arrives_at }) => ({ departure_id: id.replace('1-', '2-'), train: 'X3', from, to, departs_at, arrives_at })
+
+function withMovedPassenger({ data, ...body }, { number, changes }) {
+  const [, , old, office, phone, , , ...remarks] = data.elements.map(({ text }) => text)
+  const texts = [
+    'LI/SI', old, `${old.replace('X2', 'X3').replace('HX0', 'RR1')}  E  01/1A`, office, phone, 'T', 'SSR FOID CR HK1 PPE20000002/P1',
+    `SSR TKNE CR HK1 AAAEEE X3 O${/\d\dJAN/.exec(old)} ${number}/1/P1`, ...remarks,
+  ]
+  const [name, cancelled, booked, ...rest] = texts.map((text, i) => `${String(i + 1).padStart(2)}.${text}`)
+  return {
+    ...body,
+    text: [' **ELECTRONIC TICKET PNR**', `${name} ${data.pnr}`, cancelled, booked, ...changes.map((line) => `     ${line}`), ...rest].join('\n'),
+    data: {
+      ...data, status: 'TICKETED', names: ['LI/SI'], elements: texts.map((text, i) => ({ number: i + 1, text })),
+      journeys: [...data.journeys, { ...onX3(data.journeys[0]), status: 'RR', people: 1, seats: ['01/1A'] }],
+    },
+  }
+}
+
+function withNewTicket({ text, data: { tickets: [refunded, exchanged] }, ...body }, { number, changes }) {
+  const [first, old] = text.split(/\n(?=ISSUED BY)/)
+  const panel = old.replace('X2', 'X3').replace('01/1B  EXCHANGED', '01/1A  OPEN FOR USE').replace(exchanged.number, number)
+    .replace('  TRAIN CANCELLED\n', changes.map((line) => `  ${line}\n`).join(''))
+  const moved = { ...onX3(exchanged), number, pnr: exchanged.pnr, name: 'LI/SI', price: '200.00', status: 'OPEN FOR USE', seat: '01/1A' }
+  return { ...body, text: [first, panel, old].join('\n'), data: { tickets: [refunded, moved, exchanged] } }
+}
+
+export function correctedBody({ path, user, request, body: asRecorded }, recorded, manifest) {
+  const [, verb, pnr] = /^(RT|DETR:CN\/)(\w{6})$/.exec(request?.text) ?? []
+  if (pnr in movedTickets) return (verb === 'RT' ? withMovedPassenger : withNewTicket)(asRecorded, movedTickets[pnr])
   if (asRecorded?.fees_for_voucher) return withLateFees(asRecorded, path)
   if (path === 'settings' && asRecorded.legs_max) return { ...asRecorded, legs_max: 5 } // outdated: a journey may have four changes
   if (manifest.release) return asRecorded // the others concern the first two releases, whose manifests have no name
