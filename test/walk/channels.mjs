@@ -6,11 +6,12 @@
 import { randomUUID } from 'node:crypto'
 import { readOrderPage, ticketText } from '../drill/wire-client.mjs'
 import { dateOf, seatClass } from './company.mjs'
+import { hostOffer } from './host.mjs'
+import { kioskOf } from './resellers.mjs'
 import { password, Refusal } from './stage.mjs'
 
 const oneCoach = ['fares', 'types', 'lap', 'extras', 'promo', 'pass']
 const everything = [...oneCoach, 'journeys', 'seats']
-const cents = (text) => Math.round(100 * Number(text))
 
 export const orderBody = (world, { buyer, rides, party, promo }) =>
   ({ legs: rides.map(world.leg), passengers: party.map((person) => world.passenger(person, buyer)), promo_code: promo })
@@ -31,7 +32,9 @@ function postOnce(world, user, path, body) {
   })
 }
 
-const atCounter = (world, _, path, body) => postOnce(world, 'clerk', `admin/${path.startsWith('bookings') ? '' : 'counter/'}${path}`, body)
+const counterPath = (path) => `admin/${path.startsWith('bookings') ? '' : 'counter/'}${path}`
+const atCounter = (world, _, path, body) => postOnce(world, 'clerk', counterPath(path), body)
+const atKiosk = (world, buyer, path, body) => postOnce(world, world.bookings.get(world.currentBooking)?.seller ?? kioskOf(buyer), counterPath(path), body)
 
 /** Protocol Buffers' JSON with the names and numbers of the HTTP API. */
 function fromProto(value, key) {
@@ -59,31 +62,6 @@ function overGrpc(world, user, path, body) {
   if (resource === 'bookings') return grpc(world, user, `Bookings.${bookingMethods[action]}`, { ...body, reference: id })
   const passengers = body.passengers?.map(({ type, ...person }) => ({ ...person, type_code: type }))
   return grpc(world, user, `Orders.${grpcMethods[action]}`, { ...body, passengers, order_id: id })
-}
-
-export async function host(world, text) {
-  const screen = await world.call('agent', 'POST', 'host/sessions/WEB/commands', { text })
-  if (screen.code !== 'ok') throw new Refusal(screen.code, `${text}: ${screen.text}`)
-  return screen.data
-}
-
-export function hostLines(world, { from, to, day }) {
-  const [, date, month] = new Date(dateOf(day)).toUTCString().split(' ')
-  return host(world, `SI^IG^AV:${from}${to}/${date}${month}`).then(({ lines }) => lines, (error) => {
-    if (error.code === 'no_routing') return []
-    throw error
-  })
-}
-
-async function hostOffer(world, { rides: [ride], party }) {
-  const line = (await hostLines(world, ride)).find(({ train }) => train === ride.service)
-  if (!line) throw new Refusal(undefined, 'the host does not list the coach')
-  const documents = party.map((_, i) => `SSR FOID CR HK/PPE1000000${i}/P${i + 1}`)
-  const names = party.map(({ who }) => `1${who}O/LEE`).join('')
-  const { total } = await host(world, [`SD${line.line}O${party.length}`, `NM${names}`, ...documents, 'CT13800000000', 'PAT:A'].join('^'))
-  // The host holds no seats before the end of the entry, so that is where it may refuse.
-  const { pnr, order_id: orderId } = await host(world, '@')
-  return { total: cents(total), accept: () => host(world, `RT${pnr}^ETDZ:1`).then(() => ({ order_id: orderId })), paysBy: 'balance' }
 }
 
 export const wireRows = async (world, { from, to, day }) => (await world.stage.wire.tickets(dateOf(day), from, to)).rows
@@ -131,10 +109,11 @@ async function waitlistOffer(world, request) {
 export const channels = {
   shop: { sells: everything, offer: quoting(postOnce), post: postOnce },
   counter: { sells: everything, offer: quoting(atCounter), post: atCounter, isCounter: true },
+  reseller: { sells: everything.filter((each) => each !== 'pass'), offer: quoting(atKiosk), post: atKiosk },
   grpc: { sells: everything, offer: quoting(overGrpc), post: overGrpc },
   waitlist: { sells: oneCoach, offer: waitlistOffer },
   watch: { sells: oneCoach },
   driver: { sells: oneCoach, offer: driverOffer, isCounter: true },
-  host: { sells: [], offer: hostOffer },
+  host: { sells: [...oneCoach.filter((each) => each !== 'pass'), 'journeys'], offer: hostOffer },
   12306: { sells: [], offer: wireOffer, largestParty: 1 },
 }

@@ -92,6 +92,7 @@ export function remember({ touched, closedDays }, { booking: own, settlement, qu
   for (const [booking, before] of touched) {
     if (booking.tickets.length > 0 && !booking.view.orders[0].promo_code) booking.promo = undefined
     const hasLostTickets = before.tickets.some((old) => old.status === 'TICKETED' && !booking.live.some(({ id }) => id === old.id))
+    if (hasLostTickets || booking.tickets.length > before.tickets.length) booking.wasLastChangedByOperator = Boolean(byOperator) && hasLostTickets
     if (!(byOperator && hasLostTickets) && !(booking === own && settlement?.hasRight)) continue
     booking.isDisturbed = true
     for (const ticket of booking.live) ticket.isOwed ||= !before.tickets.some(({ id }) => id === ticket.id)

@@ -16,6 +16,8 @@ import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices
 import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
 import { RealtimeSource } from './realtime-source.mjs'
+import { firstTerms, kiosks } from './resellers.mjs'
+import { enrolTerminal } from './tasks.mjs'
 
 export const customers = ['ann', 'bob', 'cyd']
 /** The account for which the agency's host session buys. */
@@ -103,6 +105,8 @@ export class Stage {
     for (const name of [office, ...customers]) await this.call('boss', 'PUT', `admin/balances/${name}`, { balance: openingBalance, was: 0 })
     await this.call('boss', 'PUT', 'admin/agency/offices/ALD001', { name: 'Agency', station: 'ALD', buyer: office })
     await this.call('boss', 'POST', 'admin/agency/members', { username: 'agent', password, offices: ['ALD001'] })
+    for (const name of kiosks) await this.call('boss', 'PUT', `admin/resellers/${name}`, { ...firstTerms, password })
+    this.terminal = await enrolTerminal(this)
     await this.call('boss', 'PUT', 'admin/counter/tenders', { tenders: [{ code: 'card' }] })
     await this.call('driver', 'POST', 'admin/shifts', { opening_float: 0 })
     this.clerkShift = (await this.call('clerk', 'POST', 'admin/shifts', { opening_float: openingBalance })).shift_id

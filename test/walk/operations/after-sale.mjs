@@ -1,6 +1,7 @@
 // Operations on sold tickets: refunds, changes, seats, extras, new routes and waivers. Each is quoted first.
 import { channels } from '../channels.mjs'
 import { stations } from '../company.mjs'
+import { canBeTyped, quoteAtHost } from '../host.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
 import { giveAway, returnedTo, someStaff } from '../staff.mjs'
 import { attempt, rideOf } from '../world.mjs'
@@ -9,13 +10,8 @@ import { someFare, someJourney, someRoute, someTickets, wheelchairJourney, withF
 const ids = (tickets) => tickets.map((ticket) => ticket.id)
 const partyOf = (tickets) => [...new Map(tickets.map((ticket) => [ticket.who, ticket])).values()]
 
-/**
- * Quotes a step and takes it. `kind` is "refund", "change" or "extras".
- * The event has the `quote`, its `cost`, the tickets `given` up, and those `received`.
- */
-async function quoteAndTake(world, step, booking, { kind, given, rides = [], body }) {
-  if (given.length === 0 || booking.unpaidOrder) return undefined
-  const { via } = step
+/** The quote of a channel that takes the shop's requests. Its `take` carries the step out and pays for it, or resolves to "abandoned". */
+async function quoteByRequest(world, booking, { kind, given, rides, body }, { via, abandons }) {
   const { post, isCounter } = channels[via]
   const isOneLeg = given.every((ticket) => ticket.order === given[0].order && ticket.status === 'TICKETED' && rideText(ticket) === rideText(given[0]))
   // gRPC takes the calls on an order where they are enough, so that both kinds are used.
@@ -23,17 +19,34 @@ async function quoteAndTake(world, step, booking, { kind, given, rides = [], bod
   const path = kind === 'extras' || isOnOrder ? `orders/${given[0].order}` : `bookings/${booking.reference}`
   const { legs, ...rest } = body
   const sent = isOnOrder ? { ...rest, ...legs?.[0] } : body
+  const quote = await post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined })
+  async function take() {
+    const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
+    if (order.due && abandons) return post(world, booking.owner, `orders/${order.order_id}/cancel`, {}).then(() => 'abandoned')
+    return order.due && world.pay(booking, order, isCounter ? 'counter' : via === 'reseller' ? 'account' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+  }
+  return { ...quote, take }
+}
+
+/**
+ * Quotes a step and takes it. `kind` is "refund", "change" or "extras".
+ * The event has the `quote`, its `cost`, the tickets `given` up, and those `received`.
+ */
+async function quoteAndTake(world, step, booking, { kind, given, rides = [], body }) {
+  if (given.length === 0 || booking.unpaidOrder) return undefined
+  const asked = { kind, given, rides, body }
+  const via = step.via === 'host' && !canBeTyped(asked) ? 'counter' : step.via
   const request = { via, kind, rides, party: partyOf(given), given, booking, extras: step.extras }
 
-  const { answer: quote, refusal } = await attempt(post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined }))
-  if (refusal && !body.quote) return { request, refusal }
+  const { answer: quote, refusal } = await attempt((via === 'host' ? quoteAtHost : quoteByRequest)(world, booking, asked, { ...step, via }))
+  // What a list of routes has offered must not be refused.
+  if (refusal && body.quote) throw refusal
+  if (refusal) return { request, refusal }
   const known = new Set(ids(booking.tickets))
-  const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
-  if (order.due && step.abandons) await post(world, booking.owner, `orders/${order.order_id}/cancel`, {})
-  else if (order.due) await world.pay(booking, order, isCounter ? 'counter' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+  const outcome = await quote.take()
   booking.changing = ids(given)
   await world.read(booking)
-  if (order.due && step.abandons) return { abandoned: true }
+  if (outcome === 'abandoned') return { abandoned: true }
   return { request, quote, route: quote.refunded_to, cost: quote.to_pay.amount - quote.to_return.amount, given, received: booking.live.filter((ticket) => !known.has(ticket.id)) }
 }
 
@@ -147,7 +160,7 @@ export const afterSale = {
       const [ticket] = booking.select(step)
       if (!ticket) return undefined
       const journey = booking.journeys.find(({ tickets }) => tickets.includes(ticket))
-      const [user, prefix] = step.via === 'counter' ? ['clerk', 'admin/'] : [booking.owner, '']
+      const [user, prefix] = step.via === 'counter' ? ['clerk', 'admin/'] : step.via === 'reseller' ? [booking.seller, 'admin/'] : [booking.owner, '']
       const { answer } = await attempt(world.call(user, 'GET', `${prefix}bookings/${booking.reference}/journeys/${journey.journey_id}/alternatives`))
       const routes = (answer?.alternatives ?? []).map(({ legs }) => legs.map(rideOf))
       if (journey.legs.every(({ state }) => state === 'valid')) routes.push(journey.rides)

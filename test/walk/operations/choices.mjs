@@ -59,7 +59,8 @@ export function someTickets(random, { booking, journey }, rides) {
   const servedByShop = booking.owner && booking.via !== 'host'
   return {
     booking: booking.id,
-    via: servedByShop ? random.pick(['shop', 'shop', 'shop', 'counter', 'grpc']) : 'counter',
+    via: servedByShop ? random.pick(['shop', 'shop', 'shop', 'counter', 'grpc']) : booking.pnr && random.chance(0.7) ? 'host'
+      : booking.account && random.chance(0.7) ? 'reseller' : 'counter',
     who: (some.length > 0 && random.chance(0.5) ? some : everybody).join(''),
     on: [...new Set(rides.map(rideText))],
   }

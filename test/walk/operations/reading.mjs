@@ -1,9 +1,12 @@
 // Operations that only ask: searches in every channel, totals for a party, terms, actions, the driver's list and the books.
-import { grpc, hostLines, orderBody, wireRows } from '../channels.mjs'
+import { grpc, orderBody, wireRows } from '../channels.mjs'
 import { dateOf, roles } from '../company.mjs'
+import { hostLines } from '../host.mjs'
 import { parseParty, parseRide, rideText, runOf } from '../notation.mjs'
 import { sum } from '../prices.mjs'
+import { kioskFigures, kiosks } from '../resellers.mjs'
 import { customers, office, openingBalance, until } from '../stage.mjs'
+import { agentBalance } from '../tasks.mjs'
 import { attempt, rideOf } from '../world.mjs'
 import { bookedRide, someFare, someJourney, someParty, somePromo, someRide, someRoute, someTickets, withFare } from './choices.mjs'
 
@@ -15,8 +18,8 @@ const fromSearch = ({ journeys = [] }) => journeys.map(({ legs: [leg], classes: 
 export const listings = {
   shop: async (world, { from, to, day }) => fromSearch(await world.call(null, 'GET', `journeys?from=${from}&to=${to}&date=${dateOf(day)}&changes=0`)),
   grpc: async (world, { from, to, day }) => fromSearch(await grpc(world, null, 'Inventory.Availability', { from, to, date: dateOf(day) })),
-  host: async (world, ride) => (await hostLines(world, ride)).map(({ train, classes: [offer] }) => ({
-    service: train, free: offer?.free ?? 0, price: offer && Math.round(100 * offer.fare),
+  host: async (world, ride) => (await hostLines(world, ride)).map(({ train, classes: [offer], ...line }) => ({
+    service: train, departs: Date.parse(line.expected_departs_at ?? line.departs_at), free: offer?.free ?? 0, price: offer && Math.round(100 * offer.fare),
   })),
   12306: async (world, ride) => (await wireRows(world, ride)).map((row) => ({
     service: row[3], free: Number(row[30]) || 0, price: row[39] ? 10 * Number(row[39].slice(1, 6)) : undefined,
@@ -157,6 +160,8 @@ export const reading = {
       figures.push(['the provider', sum(payments, ({ brought, returned }) => brought - returned), kept('stripe', whole)])
       const { totals: { income } } = await report(world, 'revenue')
       figures.push(['the revenue report', income.amount, sum(bookings.filter((each) => !each.isWaiting && !each.unpaidOrder), ({ net }) => net)])
+      for (const kiosk of kiosks) figures.push(...await kioskFigures(world, kiosk))
+      figures.push(await agentBalance(world))
       figures.push(...staffFigures(world, await report(world, 'staff')))
       for (const { code, uses } of (await call('boss', 'GET', 'admin/promo-codes')).promo_codes) {
         const buyers = bookings.filter(({ view }) => view.orders[0].promo_code === code)
