@@ -50,7 +50,7 @@ function switchKind(kind: Kind): void {
     <div v-if="kinds.length > 1" role="group" :aria-label="t('a.entry.form.kind')" class="flex gap-2">
       <UiChip v-for="kind in kinds" :key="kind" :pressed="draft.kind === kind" class="pointer-fine:min-h-9" @click="switchKind(kind)">{{ t(`a.ui.kinds.${kind}`) }}</UiChip>
     </div>
-    <div role="group" :aria-label="t('a.ui.operation')" class="grid grid-cols-2 gap-2" :class="operations.length === 9 ? '@sm:grid-cols-3 @2xl:grid-cols-5' : '@xl:grid-cols-4'">
+    <div role="group" :aria-label="t('a.ui.operation')" class="grid grid-cols-2 gap-2" :class="operations.length === 9 ? '@lg:grid-cols-3 @2xl:grid-cols-5' : '@xl:grid-cols-4'">
       <UiChip v-for="type in operations" :key="type" :pressed="draft.type === type" class="justify-center rounded-lg! px-1! pointer-fine:min-h-9" @click="draft.type = type">
         {{ t(`a.ui.types.${type}`) }}
       </UiChip>

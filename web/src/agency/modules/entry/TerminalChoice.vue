@@ -2,6 +2,7 @@
 // The office and the terminals that do a task.
 import { computed, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { allowedTypes } from '@/agency/shared/tasks'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -22,7 +23,7 @@ const officeOptions = computed(() => [
 ])
 const suitable = computed(() => {
   const wanted = workingOffice(draft.value)
-  return (terminals.data ?? []).filter(({ office, office_kind: kind, types }) => kind === draft.value.kind && (!wanted || office === wanted) && types.includes(draft.value.type))
+  return (terminals.data ?? []).filter(({ office, office_kind: kind, types }) => kind === draft.value.kind && (!wanted || office === wanted) && allowedTypes(types).includes(draft.value.type))
 })
 const groups = computed(() => [...new Set(suitable.value.map(({ group }) => group))].filter(Boolean).sort())
 const modes = computed(() =>

@@ -101,7 +101,7 @@ export function tripOf(value: unknown): Trip | undefined {
   const departs = timeOf(fields.text('departs') || fields.text('from', isTime))
   const date = fields.text('date') || departs.day
   const arrives = timeOf(fields.text('arrives') || fields.text('to', isTime), date)
-  for (const internal of ['line', 'departureid', 'ticketid']) fields.take(internal)
+  for (const internal of ['line', 'departureid', 'ticketid', 'ticketids']) fields.take(internal)
   fields.take('stops', (count) => count === 0)
   const running = train ? fields.text('status', (state) => typeof state === 'string' && /^(on_time|delayed|cancelled|closed)$/.test(state)) : ''
   const disruption = (['delayed', 'cancelled', 'closed'] as const).find((each) => each === running)
