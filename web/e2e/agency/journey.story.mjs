@@ -1,5 +1,5 @@
 // From an empty folder to a billed task with a verified callback, by the guide's links alone. The
-// terminal and the callback receiver are the programs of docs/agencies/python.md.
+// terminal and the callback receiver are the Python package's examples.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { on, once } from 'node:events'
@@ -13,7 +13,7 @@ import { followSidebar } from '../console/sidebar.steps.mjs'
 import { inYuan } from './fixture.mjs'
 
 const inProject = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
-const examples = [...readFileSync(inProject('docs/agencies/python.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)].map(([, code]) => code)
+const examples = ['terminal', 'callback'].map((name) => readFileSync(inProject(`clients/python/examples/${name}.py`), 'utf8'))
 const sentences = { zh: '订明天北京到上海 CA1501 张三', en: 'book CA1501 from Beijing to Shanghai tomorrow for John Smith' }
 
 // The server must be told the receiver's port before the receiver can know its secret.
