@@ -41,7 +41,7 @@ constexpr auto kFirstWithTravel = std::uint32_t{17};
 
 result<quote_view> with_route(book const& b, order_id order, result<quote_view> cost) {
   if (cost && cost->to_return > minor_units{}) {
-    quote_route(b, route_of_refund(b, order, cost->to_return), *cost);
+    quote_route(b, route_of_refund(b, order, *cost), *cost);
   }
   return cost;
 }

@@ -38,7 +38,7 @@ class pnr_office : public host_desk {
       "SS:G1/O/25NOV/BJPSHH/2^NM1张三1李四^SSR FOID CR HK/PPE12345678/P1^"
       "SSR FOID CR HK/PPE12345679/P2^CT13800000000";
 
-  pnr_office() : host_desk{world_with_products()} {
+  explicit pnr_office(small_world given = world_with_products()) : host_desk{std::move(given)} {
     pay_in(101, 1'000'000);
     type(kWang, "SI:BJP001");
   }

@@ -1,8 +1,12 @@
 #include <string>
+#include <utility>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "platform/base/await_result.h"
+#include "sales/event/agency_payment.h"
+#include "sales/orders/order_service.h"
 #include "test/agency/host/pnr_office.h"
 
 namespace chepiao::test::host_reissue_tests {
@@ -78,6 +82,39 @@ TEST(host_reissue, adds_and_removes_an_extra) {
                                    std::to_string(element) + "^TRI:D");
   EXPECT_EQ(removed.at("refund"), "7.20");
   EXPECT_TRUE(removed.at_pointer("/journeys/0/extras").as_array().empty());
+}
+
+TEST(host_reissue, is_not_hindered_by_the_offices_unpaid_pnrs) {
+  auto world = world_with_products();
+  world.limits.unpaid_orders_per_account_max = 1;
+  auto office = pnr_office{std::move(world)};
+  auto const pnr = office.ticketed();
+  office.data("SS:G103/O/25NOV/BJPSHH/1^NM1王五^SSR FOID CR HK/PPE22345678^CT1^@");
+  EXPECT_EQ(office.code("RT" + pnr + "^SS:G1/M/26NOV/BJPSHH/2^TRI:D"), "ok");
+}
+
+TEST(host_reissue, leaves_a_surcharge_to_its_payer_when_another_passenger_is_refunded) {
+  auto office = pnr_office{};
+  auto const held = office.data(std::string{pnr_office::kTwoOnG1} + "^@");
+  auto const retrieve = "RT" + std::string{held.at("pnr").as_string()};
+  auto const user = account_id{std::uint64_t{7} << 40U};
+  ASSERT_TRUE(await_result<reply>([&](auto done) {
+    sales::order_service{*office.sales, sales::order_source::host}.submit(
+        pay_order{.order = parse_order_id(held.at("order_id").as_string()).value(),
+                  .account = account_id{101},
+                  .method = payment_method::counter,
+                  .payment = agency_payment(user, agency_payment_kind::task, 1),
+                  .staff = user},
+        {.name = "task"}, std::move(done));
+  }));
+  office.advance(seconds{1});
+  office.data(retrieve + "^SS:G1/M/25NOV/BJPSHH/1^OI:P1^TRI:D");
+  EXPECT_EQ(office.balance(), "9880.00");
+
+  EXPECT_EQ(office.data(retrieve + "^XEP2^@").at("refund"), "160.00");
+  EXPECT_EQ(office.balance(), "9880.00");
+  office.data(retrieve + "^XEP1^@");
+  EXPECT_EQ(office.balance(), "10000.00");
 }
 
 TEST(host_reissue, needs_tickets_of_the_own_office) {

@@ -11,6 +11,7 @@
 #include "sales/booking/after_sale/seat_change.h"
 #include "sales/booking/after_sale/wanted_tickets.h"
 #include "sales/booking/orders/booking_orders.h"
+#include "sales/booking/orders/check_account.h"
 #include "sales/booking/orders/check_capacity.h"
 #include "sales/booking/orders/check_connections.h"
 #include "sales/booking/orders/check_party.h"
@@ -250,11 +251,9 @@ result<change_plan> plan_change(book const& b,
   auto const old = TRY(legs_to_replace(b, s, prices.plans(), request, now));
   auto planner = change_planner{b, s, request, old, prices};
   auto out = TRY(planner.plan());
-  auto const unpaid = b.account(request.account).unpaid;
   // Another hold must not strand somebody whose train was cancelled.
-  if (out.cost.to_pay > minor_units{} && out.replaces.rebooks.empty() &&
-      std::cmp_greater_equal(unpaid, s.rules.limits.unpaid_orders_per_account_max)) {
-    return refuse(refusal_code::unpaid_order_exists);
+  if (out.cost.to_pay > minor_units{} && out.replaces.rebooks.empty()) {
+    TRY(check_unpaid_change(b, s, request.account, request.channel));
   }
   TRY(check_quoted(request.quoted, out.cost));
   return out;

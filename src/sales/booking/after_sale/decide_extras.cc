@@ -11,6 +11,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/lost_tickets.h"
 #include "sales/booking/orders/booking_orders.h"
+#include "sales/booking/orders/check_account.h"
 #include "sales/booking/orders/check_capacity.h"
 #include "sales/booking/orders/order_pricing.h"
 #include "sales/booking/orders/own_order.h"
@@ -259,10 +260,8 @@ result<extras_plan> plan_extras(book const& b,
   auto const mask = TRY(tickets_to_reissue(b, request, now));
   auto planner = extras_planner{b, s, request, now};
   auto out = TRY(planner.plan(mask));
-  if (out.cost.to_pay > minor_units{} &&
-      std::cmp_greater_equal(b.account(request.account).unpaid,
-                             s.rules.limits.unpaid_orders_per_account_max)) {
-    return refuse(refusal_code::unpaid_order_exists);
+  if (out.cost.to_pay > minor_units{}) {
+    TRY(check_unpaid_change(b, s, request.account, request.channel));
   }
   TRY(check_quoted(request.quoted, out.cost));
   return out;

@@ -1,13 +1,16 @@
 #include "sales/booking/money/refund_routes.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <ranges>
+#include <set>
 #include <tuple>
 #include <utility>
 #include <variant>
 
 #include "sales/booking/orders/booking_orders.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao {
 namespace {
@@ -37,10 +40,66 @@ std::vector<refund_source> sources_of_booking(book const& b, std::uint32_t slot)
   return sources_of(b, slots);
 }
 
+bool may_have_several_payers(std::span<refund_source const> sources) {
+  return sources.size() > 1 && std::ranges::any_of(sources, [](refund_source const& each) {
+           return is_agency_payment(each.left);
+         });
+}
+
+// Those of the orders that are of this booking, with all that they have replaced.
+std::set<order_id> lineage_of(book const& b, std::uint32_t slot, std::set<order_id> const& orders) {
+  auto out = std::set<order_id>{};
+  auto const all = booking_orders(b, slot);
+  for (auto const& each : std::views::reverse(all)) {
+    if (orders.contains(each.order)) out.insert(each.order);
+    if (!each.replaces || !out.contains(each.order)) continue;
+    out.insert(each.replaces->order);
+    for (auto const& other : each.replaces->others) {
+      out.insert(other.order);
+    }
+  }
+  return out;
+}
+
+// Takes from the payments that were made for these orders before it takes from the others.
+refund_route draw_own_first(book const& b,
+                            std::set<order_id> const& orders,
+                            std::vector<refund_source>& sources,
+                            minor_units amount) {
+  auto own = std::vector<refund_source>{};
+  auto others = std::vector<refund_source>{};
+  auto of_own = minor_units{};
+  for (auto const& each : sources) {
+    auto const is_own = orders.contains(b.payments().find(each.left.payment)->order);
+    (is_own ? own : others).push_back(each);
+    if (is_own) of_own = std::min(amount, of_own + each.left.amount);
+  }
+  auto out = draw_refund(own, of_own);
+  std::ranges::move(draw_refund(others, amount - of_own), std::back_inserter(out));
+  sources = std::move(own);
+  std::ranges::move(others, std::back_inserter(sources));
+  return out;
+}
+
+// The orders of which a decision takes tickets back.
+std::set<order_id> orders_given_up(std::span<event const> events) {
+  auto out = std::set<order_id>{};
+  for (auto const& each : events) {
+    if (auto const* const refund = std::get_if<tickets_refunded>(&each)) out.insert(refund->order);
+    if (auto const* const change = std::get_if<tickets_changed>(&each)) {
+      out.insert(change->old_order);
+      for (auto const& other : change->others) {
+        out.insert(other.order);
+      }
+    }
+  }
+  return out;
+}
+
 // Draws the refunds of one decision in turn, from the book as it is before them.
 class refund_router {
  public:
-  explicit refund_router(book const& b) : book_{b} {}
+  refund_router(book const& b, std::span<event const> events) : book_{b}, events_{events} {}
 
   void on(auto const& /*gives nothing back*/) {}
   void on(order_reserved& e) {
@@ -74,7 +133,12 @@ class refund_router {
     auto const slot = book_.slot_of(order);
     auto const [found, is_new] = bookings_.try_emplace(booking_id(book_, slot));
     if (is_new) found->second = sources_of_booking(book_, slot);
-    return found->second.empty() ? refund_route{} : draw_refund(found->second, amount);
+    auto& sources = found->second;
+    if (sources.empty()) return {};
+    if (!may_have_several_payers(sources)) return draw_refund(sources, amount);
+    auto own = lineage_of(book_, slot, orders_given_up(events_));
+    if (own.empty()) own = lineage_of(book_, slot, {order});
+    return draw_own_first(book_, own, sources, amount);
   }
 
   // Of an order that ends without tickets: a deposit, or what vouchers have paid.
@@ -88,6 +152,7 @@ class refund_router {
   }
 
   book const& book_;
+  std::span<event const> events_;
   std::map<order_id, order_id> replaced_;  // by the changes that this decision makes
   std::map<order_id, std::vector<refund_source>> bookings_;
 };
@@ -115,9 +180,17 @@ refund_route draw_refund(std::vector<refund_source>& sources, minor_units amount
   return out;
 }
 
-refund_route route_of_refund(book const& b, order_id order, minor_units amount) {
-  auto sources = sources_of_booking(b, b.slot_of(order));
-  return draw_refund(sources, amount);
+refund_route route_of_refund(book const& b, order_id order, quote_view const& cost) {
+  auto const slot = b.slot_of(order);
+  auto sources = sources_of_booking(b, slot);
+  if (!may_have_several_payers(sources)) return draw_refund(sources, cost.to_return);
+  auto given_up = std::set{cost.order};
+  for (auto const& line : cost.lines) {
+    for (auto const& other : line.others) {
+      given_up.insert(other.order);
+    }
+  }
+  return draw_own_first(b, lineage_of(b, slot, given_up), sources, cost.to_return);
 }
 
 void quote_route(book const& b, refund_route route, quote_view& out) {
@@ -131,7 +204,7 @@ void quote_route(book const& b, refund_route route, quote_view& out) {
 }
 
 void add_refund_routes(book const& b, std::span<event> events) {
-  auto router = refund_router{b};
+  auto router = refund_router{b, events};
   for (auto& each : events) {
     std::visit([&](auto& e) { router.on(e); }, each);
   }

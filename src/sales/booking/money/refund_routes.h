@@ -9,15 +9,16 @@
 
 // The one rule for where a refund goes: to the payments of its booking, the latest first, each up
 // to what it brought and has not got back. Which of the booking's orders is refunded does not
-// matter, so a change cannot redirect money.
+// matter, so a change cannot redirect money. Only where an agency has paid, and the passengers may
+// be several payers, what was paid for somebody else's change comes last.
 
 namespace chepiao {
 
 // Takes the amount from the sources, and gives what they lack to the sandbox.
 refund_route draw_refund(std::vector<refund_source>&, minor_units amount);
 
-// For the booking of an order in the book.
-refund_route route_of_refund(book const&, order_id, minor_units amount);
+// For what a quote returns. `order` is any of its booking.
+refund_route route_of_refund(book const&, order_id order, quote_view const&);
 
 // Puts the route into a quote, with a warning of the vouchers in it that cannot be spent.
 void quote_route(book const&, refund_route, quote_view&);

@@ -54,6 +54,18 @@ result<void> check_account(book const& b,
   return {};
 }
 
+result<void> check_unpaid_change(book const& b,
+                                 sale const& s,
+                                 account_id account,
+                                 sales_channel by) {
+  auto const unpaid = b.account(account).unpaid;
+  auto const is_full =
+      by == sales_channel::web
+          ? std::cmp_greater_equal(unpaid, s.rules.limits.unpaid_orders_per_account_max)
+          : unpaid >= kUnpaidOfOfficeMax;
+  return is_full ? refuse(refusal_code::unpaid_order_exists) : result<void>{};
+}
+
 std::uint8_t cancellation_fifths(book const& b, order_row const& o) {
   for (auto i = std::size_t{0}; i < o.tickets; ++i) {
     if (b.ticket(o, i).place == ticket_place::standing) {

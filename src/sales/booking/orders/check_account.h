@@ -20,6 +20,11 @@ result<void> check_account(book const&,
                            instant now,
                            std::uint32_t ending = 0);  // so many unpaid ones end with it
 
+// May the account have one more change that awaits payment? The limit for passengers holds on
+// the web only, since staff and agents also change the bookings of busy offices.
+// Refusal: unpaid_order_exists.
+result<void> check_unpaid_change(book const&, sale const&, account_id, sales_channel);
+
 // How much a cancellation of the order counts against the limit of the day, in fifths of one.
 std::uint8_t cancellation_fifths(book const&, order_row const&);
 
