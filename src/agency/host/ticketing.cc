@@ -14,7 +14,9 @@
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
 #include "agency/host/words.h"
+#include "catalog/fare/fare_names.h"
 #include "catalog/fare/refusals.h"
+#include "platform/text/ascii.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
@@ -26,8 +28,11 @@ asked<draft> own_booking(turn const& t, std::string_view code) {
   return found;
 }
 
-std::string_view type_letters(passenger_type type) {
-  switch (type) {
+// The operator's own types go by their codes.
+std::string type_letters(held_ticket const& ticket) {
+  auto const& own = ticket.offer->passenger.code;
+  if (!own.empty() && !passenger_by_name(own)) return upper_case(own);
+  switch (ticket.type) {
     case passenger_type::adult:
       return "ADT";
     case passenger_type::child:
@@ -57,29 +62,31 @@ result<std::vector<held_ticket>> priced_tickets(turn const& t, draft const& work
 page fare_page(turn const& t, std::vector<held_ticket> const& tickets, minor_units total) {
   struct share {
     passenger_type type{};
+    std::string letters;
     minor_units price{};
   };
   auto people = std::map<passenger_id, share>{};
   for (auto const& each : tickets) {
     people[each.passenger].type = each.type;
+    people[each.passenger].letters = type_letters(each);
     people[each.passenger].price += each.price;
   }
-  auto alike = std::map<std::pair<passenger_type, std::int64_t>, int>{};
+  auto alike = std::map<std::tuple<passenger_type, std::string, std::int64_t>, int>{};
   for (auto const& [who, pays] : people) {
-    ++alike[{pays.type, count(pays.price)}];
+    ++alike[{pays.type, pays.letters, count(pays.price)}];
   }
   auto const& money = t.with.schedule.money;
   auto out = page{};
   auto fares = boost::json::array{};
   for (auto const& [fare, number] : alike) {
-    auto const price = amount_text(minor_units{fare.second}, money);
+    auto const price = amount_text(minor_units{std::get<2>(fare)}, money);
     auto const none = money_text(minor_units{}, money);
     out.lines.push_back(fmt::format("{:02} {} FARE:{}{} TAX:{} YQ:{}  TOTAL:{}  {} {}",
                                     out.lines.size() + 1, t.letters.of(tickets.front().place_class),
                                     money.text(), price, none, none, price, number,
-                                    type_letters(fare.first)));
+                                    std::get<1>(fare)));
     fares.push_back(boost::json::object{
-        {"type", type_letters(fare.first)}, {"people", number}, {"price", price}});
+        {"type", std::get<1>(fare)}, {"people", number}, {"price", price}});
   }
   out.lines.push_back(fmt::format(">SFC:01  ALL: {}", money_text(total, money)));
   out.data = {{"fares", std::move(fares)},
