@@ -239,7 +239,7 @@ chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1
   PRIVATE back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
     back_office/drivers back_office/reports back_office/settings back_office/voucher_register
-    catalog/export platform/render server/health
+    agency/service catalog/export platform/render server/health
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/endpoint

@@ -1,9 +1,11 @@
 // Rail tasks sell the operator's fares, extras and passenger types, and change tickets, through the ready-made terminal.
 import { setTimeout as pause } from 'node:timers/promises'
+import { Clock, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Caller, newId, signedHeaders } from './agency-caller.mjs'
 import { Agency, agencySettings, fees, stationCodes, Terminal } from './agency-office.mjs'
 import { Callbacks } from './callbacks.mjs'
 import { day } from './client.mjs'
+import { until } from './disrupted-agency.mjs'
 import { importLine, newFolder, removeFolder, Server } from './server.mjs'
 
 export const title = 'agency-changes: tasks book with options, change and refund, and older terminals get none of them'
@@ -72,7 +74,7 @@ function sceneOf(agency, caller) {
   // With what it took from the balance, apart from the fee of a successful task.
   const costing = async (work) => {
     const before = await balance()
-    const said = await work()
+    const said = (await work()) ?? {}
     return { ...said, cost: before - (await balance()) - (said.code === 0 ? fees.other : 0) }
   }
   return { agency, caller, ended, run, costing }
@@ -140,6 +142,12 @@ async function changeAndRefund(check, scene) {
   check('and nothing stays due', payouts.payouts.length === 0 && (await agency.balance()) === 0, show(payouts))
 }
 
+async function typeChange(own, pnr, train, product) {
+  let screen
+  for (const text of ['IG', 'SI:AAA001', `RT${pnr}`, `SS:${train}/O/${hostDay}/AAAEEE/1`, `FB:${product}`, 'TRI:D']) screen = await own.type(text)
+  return screen
+}
+
 async function misreportedChanges(check, scene, own) {
   const { agency, caller, ended, costing } = scene
   const [first, second] = [await ticketed(scene, person('丙', 13)), await ticketed(scene, person('丁', 14))]
@@ -150,8 +158,7 @@ async function misreportedChanges(check, scene, own) {
   const change = (pnr, train, product, maxFare, report) => costing(async () => {
     await caller.ask('change_ticket', { ...ride, pnr, train, product, maxFare, terminal_id: own.id })
     const task = await own.take()
-    let screen
-    for (const text of ['IG', 'SI:AAA001', `RT${pnr}`, `SS:${train}/O/${hostDay}/AAAEEE/1`, `FB:${product}`, 'TRI:D']) screen = await own.type(text)
+    const screen = await typeChange(own, pnr, train, product)
     await own.report(task, report)
     return { ...(await ended(task.taskId)), screen }
   })
@@ -163,17 +170,98 @@ async function misreportedChanges(check, scene, own) {
   check('a reported surcharge does not count at this host', inflated.statusCode === 'DONE' && inflated.cost === Number(inflated.screen.data.to_pay), show(inflated))
 }
 
-async function atAnotherHost(check, { caller, ended, costing }, own) {
+async function whichTaskPays(check, { agency, caller, ended, costing }, own, pnr, unpaid) {
+  await agency.told('PUT', '/api/v1/admin/balances/buyer', { balance: 100_000, was: 0 })
+  await agency.told('PUT', `${admin}/terminals/${own.id}`, { slots: 2 })
+  const begin = async (operation, more) => {
+    await caller.ask(operation, { pnr, maxFare: 500, ...more, terminal_id: own.id })
+    return own.take()
+  }
+  const pay = () => typeChange(own, pnr, 'X2', 'flex')
+  const refused = [await pay()]
+  const changes = [await begin('change_ticket', ride), await begin('change_ticket', { ...ride, train: 'X2' })]
+  refused.push(await pay())
+  await own.report(changes[0], { status: 'FAILED' })
+  check('a terminal pays for no change without a task, or with two', refused.every(({ code }) => code === 'not_payable') && (await agency.balance()) === 100_000, show(refused))
+  const paid = await pay()
+  await own.report(changes[1], { status: 'DONE' })
+  check('the one that is left pays', paid.code === 'ok' && (await ended(changes[1].taskId)).statusCode === 'DONE' && (await agency.balance()) === 100_000, show(paid))
+  const ticket = paid.data.tickets?.find(({ train }) => train === 'X2').number
+  const refunded = await costing(() => agency.type(`SI:AAA001^TRFD:TN/${ticket}/D`).then((screen) => ({ screen })))
+  check("a user's own refund at the host is credited at once", refunded.screen.code === 'ok' && refunded.cost < 0, show(refunded))
+
+  const both = [await begin('change_ticket', { ...ride, pnr: unpaid }), await begin('issue_ticket', { pnr: unpaid })]
+  await own.type(`IG^RT${unpaid}^ETDZ:1`)
+  for (const task of both) await own.report(task, { status: 'FAILED' })
+  const states = [(await ended(both[0].taskId)).statusCode, (await ended(both[1].taskId)).statusCode]
+  check('tickets are paid by the ticketing task, not by a change', states.join() === 'FAILED,DONE', show(states))
+}
+
+async function cancelledAfterTicketing(check, scene) {
+  const { agency, run, costing } = scene
+  const { pnr, result } = await run('book_pnr', { ...ride, date: day(9), passengers: [person('庚', 17)] })
+  await run('issue_ticket', { pnr })
+  const [{ departure_id: departure }] = (await run('query_av', { from: ride.from, to: ride.to, date: day(9), train: 'X1' })).result.lines
+  const { cost } = await costing(async () => {
+    await agency.told('POST', `/api/v1/admin/departures/${departure}/cancel`, {})
+    const notices = async () => (await agency.told('GET', `/api/v1/agency/disruptions?reference=${pnr}`, undefined, agency.user)).disruptions
+    await until('the notice of the refund', async () => (await notices()).some(({ details }) => details.event === 'refunded'))
+  })
+  check('whoever is told of a refund finds the money', cost === -Number(result.fare), show(cost, result))
+}
+
+// A change that its terminal has paid for and never reported, until the engine has forgotten the payment.
+async function forgottenPayment(check, { agency, caller }, own, pnr) {
+  const { server } = agency
+  await agency.told('PUT', `${admin}/settings/leases.length`, { value: '15' }) // the shortest
+  await caller.ask('change_ticket', { ...ride, pnr, train: 'X2', product: 'flex', maxFare: 500, terminal_id: own.id })
+  const path = `${admin}/tasks/${(await own.take()).taskId}`
+  const screen = await typeChange(own, pnr, 'X2', 'flex')
+  const clock = new Clock(Date.now())
+  for (const days of [15, 15]) {
+    await server.stop()
+    removeClockFiles(server.process.pid)
+    clock.advance(days * 86_400_000)
+    server.env = clock.environment()
+    await server.start()
+    agency.staff = await agency.client.signIn('head')
+    await agency.told('GET', '/api/v1/admin/payouts')
+  }
+  await until('the orders leave the engine', async () => (await server.metric('orders_in_memory')) === 0)
+  await until('the change waits for staff', async () => ['UNCERTAIN', 'MANUAL'].includes((await agency.told('GET', path)).state))
+  const settle = (verdict) => agency.client.call('POST', `${path}/settle`, { body: { verdict, reason: 'looked', ...(verdict === 'done' && { fare: '0' }) }, token: agency.staff, key: verdict })
+  const [denied, done] = [await settle('not_done'), await settle('done')]
+  const task = await agency.told('GET', path)
+  check('a month later a paid change cannot be denied, and is charged', denied.body?.field === 'verdict' && done.status < 300 && Number(task.fare_paid) === Number(screen.data.to_pay), show(denied.text, done.text, task))
+}
+
+async function atAnotherHost(check, { agency, caller, ended, costing }, own) {
   const did = (operation, parameters, report) => costing(async () => {
     await caller.ask(operation, { pnr: 'HX4R2T', ...parameters, terminal_id: own.id })
     const task = await own.take()
     await own.report(task, { status: 'DONE', ...report })
-    return ended(task.taskId)
+    return { ...(await ended(task.taskId)), taskId: task.taskId }
   })
   await did('issue_ticket', { maxFare: 200 }, { fare: '200', tickets: 1 })
   const changed = await did('change_ticket', { ...ride, maxFare: 100 }, { fare: '60' })
   const cancelled = await did('cancel_pnr', {}, { result: { refund: '999' } })
   check('at another host the reported surcharge is charged, and can be refunded with the fare', changed.cost === 60 && cancelled.cost === -260, show(changed, cancelled))
+
+  const refundsOf = async (...tasks) => {
+    const { funds } = await agency.told('GET', `${admin}/funds?kind=fare_refund`)
+    return show(tasks.map(({ taskId }) => funds.filter(({ task_id: id }) => id === taskId).reduce((sum, { amount }) => sum + Number(amount), 0)))
+  }
+  const paid = [await did('issue_ticket', { pnr: 'HX4R2V', maxFare: 100 }, { fare: '100', tickets: 1 }), await did('change_ticket', { ...ride, pnr: 'HX4R2V', maxFare: 20 }, { fare: '20' })]
+  await did('cancel_pnr', { pnr: 'HX4R2V' }, { result: { refund: '50' } })
+  check('the newest payment is refunded first', (await refundsOf(...paid)) === show([30, 20]), await refundsOf(...paid))
+
+  const issued = await did('issue_ticket', { pnr: 'HX4R2W', maxFare: 100 }, { fare: '100', tickets: 1 })
+  const inReview = await did('change_ticket', { ...ride, pnr: 'HX4R2W', maxFare: 10 }, { fare: '20' })
+  await did('cancel_pnr', { pnr: 'HX4R2W' }, { result: { refund: '115' } })
+  const settle = () => agency.client.call('POST', `${admin}/tasks/${inReview.taskId}/settle`, { body: { verdict: 'done', fare: '20', reason: 'looked' }, token: agency.staff, key: newId() })
+  const settled = [await settle(), await settle()]
+  const late = await refundsOf(issued, inReview)
+  check('a surcharge that staff charge after the cancellation gets the rest of its refund, once', inReview.statusCode === 'MANUAL' && late === show([100, 15]), show(late, inReview, settled.map(({ text }) => text)))
 }
 
 async function deepCallback(check, { agency }) {
@@ -220,13 +308,20 @@ export async function drill(check) {
     await deepCallback(check, scene)
     await changeAndRefund(check, scene)
     await cancelledTrain(check, scene)
+    await cancelledAfterTicketing(check, scene)
+    const spare = [await ticketed(scene, person('戊', 15)), await ticketed(scene, person('己', 16))]
+    const { pnr: unpaid } = await scene.run('book_pnr', { ...ride, passengers: [person('辛', 18)] })
     await misreportedChanges(check, scene, own)
     await atAnotherHost(check, scene, own)
+    await whichTaskPays(check, scene, own, spare[0], unpaid)
+    await agent.stop()
+    await forgottenPayment(check, scene, own, spare[1])
   } finally {
     await agent?.stop('SIGKILL')
     caller?.close()
     agency.close()
     await server.stop()
+    removeClockFiles(server.process.pid)
   }
   const verified = server.verify()
   check('both journals verify', verified.clean, verified.out + verified.err)

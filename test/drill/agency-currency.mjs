@@ -76,6 +76,21 @@ async function afterUpgrade(check, { agency, server }) {
   check('and the refund that waited arrives', funds.filter(({ remark }) => remark === paid.pnr).length === 1, JSON.stringify(funds))
 }
 
+async function afterRealChange(check, { agency, server }) {
+  const { pnr } = await task(agency, 'book_pnr', travel('E20000004'))
+  await task(agency, 'issue_ticket', { pnr })
+  await agency.told('PUT', setting, { value: 'USD' })
+  const before = await balance(agency)
+  await refund(agency, pnr)
+  const lines = () => server.log.split('\n').filter((line) => line.includes('refunds in EUR cannot be credited to agency balances in USD')).length
+  for (let i = 0; i < 3; ++i) await agency.told('GET', '/api/v1/admin/resellers') // credits all that is due
+  const due = async () => (await agency.told('GET', '/api/v1/admin/payouts')).payouts
+  const [payout] = await due()
+  const byHand = await call(agency, 'POST', `/api/v1/admin/payouts/${payout.payout_id}/settle`, { reference: 'bank' })
+  check('a refund in the former currency is paid by hand', byHand.status === 204 && (await due()).length === 0 && (await balance(agency)) === before - fees.other, byHand.text)
+  check('and is logged once', (await poll(lines, Boolean)) === 1, server.log)
+}
+
 async function inYen(check, { agency, server, mock }) {
   const { pnr } = await task(agency, 'book_pnr', travel('E20000001'))
   check('a fare without minor units is charged as it is', (await task(agency, 'issue_ticket', { pnr })).fare_paid === '20000.0000')
@@ -113,6 +128,6 @@ async function withOperator(currency, paidIn, check, parts) {
 }
 
 export async function drill(check) {
-  await withOperator('EUR', 10_000, check, [inEuros, afterUpgrade])
+  await withOperator('EUR', 10_000, check, [inEuros, afterUpgrade, afterRealChange])
   await withOperator('JPY', 50_000, check, [inYen])
 }

@@ -194,6 +194,23 @@ async function disruption(check, operator) {
   check('its refund reverses the sale', (await operator.balance('first')) === before + 18_500)
 }
 
+async function revokedRole(check, operator) {
+  await operator.addKiosk('leaving', { commission_rate: 0, credit_limit: 0 })
+  const { order_id: id } = await operator.hold('head')
+  const read = async () => (await operator.call('leaving', 'GET', `admin/orders/${id}`)).body.code
+  const codes = new Set([await read()])
+  const { grants } = await operator.must('head', 'GET', 'admin/grants')
+  const { grant_id: grant } = grants.find(({ username, role }) => username === 'leaving' && role === 'agency_reseller')
+  let isRevoked = false
+  const readers = Array.from({ length: 4 }, async () => {
+    while (!isRevoked) codes.add(await read())
+  })
+  await operator.must('head', 'DELETE', `admin/grants/${grant}`).finally(() => (isRevoked = true))
+  await Promise.all(readers)
+  codes.add(await read())
+  check("another's order stays closed while the role is revoked", [...codes].join() === 'unknown_order,not_allowed', [...codes].join())
+}
+
 /** `payers` are [user, order, what a refund of 100 gives them]. */
 async function liveRefunds(check, operator, payers) {
   for (const [user, { order_id: id, tickets }, share] of payers) {
@@ -284,6 +301,7 @@ export async function drill(check) {
     await ownSalesOnly(check, operator)
     await limit(check, operator)
     await disruption(check, operator)
+    await revokedRole(check, operator)
     await refundsAndStatements(check, operator)
     if (!operator.server.database) await crashes(check, operator)
     await operator.stop()

@@ -58,7 +58,9 @@ result<decision> decide(book const& b, post_sale const& asked, instant now) {
   if (b.paid_requests.find(change.request)) return decide(b, change, now);
   auto net = change;
   net.amount = change.amount + asked.commission;
-  TRY(decide(b, net, now));
+  if (!is_sensible(change)) return refuse(refusal_code::invalid_field, "amount");
+  // A commission may equal its fare: at a rate of 100%, or by rounding.
+  if (net.amount != fine_units{}) TRY(decide(b, net, now));
 
   auto out = decision{.happened = {funds_changed{change}}, .answer = {}};
   if (asked.commission != fine_units{}) {

@@ -101,6 +101,7 @@ answer do_change(turn const& t, Change request) {
     return no(paid.error());
   }
   note_done(t, "TRI", saved);
+  if (t.with.after_refund) t.with.after_refund();
   auto const is_repeat = done->order.order != new_order;
   return reissued_page(t, saved, cost && !is_repeat ? cost_page(t, *cost) : page{});
 }

@@ -67,6 +67,7 @@ struct fare_request {
   agency::locator pnr{};
   account_id buyer{};
   minor_units due{};
+  bool is_change = false;
 };
 
 // The payment of a fare out of a task's hold, in place of the buyer's balance.
@@ -110,6 +111,9 @@ struct parts {
   // Whether the typist may see and change the PNR while working for that office, as far as the
   // office may. May block. Empty: everybody may.
   std::function<bool(account_id typist, agency::office_no, pnr_origin const&)> may_use = {};
+  // Called when a refund or a change may have made money due, before its screen is shown. May
+  // block; may be empty.
+  std::function<void()> after_refund = {};
 };
 
 struct figures {

@@ -45,6 +45,7 @@ asked<std::optional<quote_view>> give_back(turn const& t,
   // Also when it can be refunded no more: it may have been this that did it.
   auto const done =
       submit(t.with, command_key(t.name_of(verb, meaning), meaning), std::move(wanted));
+  if (done && t.with.after_refund) t.with.after_refund();
   if (!done) return no(done.error());
   return cost ? std::optional{*cost} : std::nullopt;
 }

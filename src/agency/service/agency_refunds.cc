@@ -1,6 +1,9 @@
 #include "agency/service/agency_refunds.h"
 
+#include <exception>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -17,6 +20,19 @@
 
 namespace chepiao::api::cloud {
 namespace {
+
+// Once for each pair of currencies: such a payout stays due until staff act, and is met at every
+// call.
+void log_foreign_refund(currency refund, currency ledger) {
+  static auto mutex = std::mutex{};
+  static auto logged = std::set<std::string>{};
+  auto const line = fmt::format(
+      "refunds in {} cannot be credited to agency balances in {}: settle them by hand, or correct "
+      "the agency setting money.currency",
+      refund.text(), ledger.text());
+  auto const lock = std::lock_guard{mutex};
+  if (logged.insert(line).second) log_repeating_error(line);
+}
 
 result<void> credit_task_fare(agency_cloud& all,
                               payout_view const& payout,
@@ -43,6 +59,10 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
     // A task may have expired, but a stand-in for cash names no user.
     if (!task && all.back.now()->members->find(payer) == nullptr) return {};
   } else if (!is_agency_payment(payout.method, payout.payment)) {
+    return {};
+  }
+  if (auto const ledger = agency::ledger_currency(all); payout.money != ledger) {
+    log_foreign_refund(payout.money, ledger);
     return {};
   }
   auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
@@ -72,6 +92,14 @@ result<void> credit_refunds(agency_cloud& all) {
     }
   }
   return outcome;
+}
+
+void try_to_credit_refunds(agency_cloud& all) {
+  try {
+    static_cast<void>(credit_refunds(all));
+  } catch (std::exception const& e) {
+    report_failure("crediting refunds to agency users", e);
+  }
 }
 
 }  // namespace chepiao::api::cloud

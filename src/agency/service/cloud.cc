@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "agency/directory/record_file.h"
+#include "agency/service/agency_refunds.h"
 #include "agency/service/pnr_ownership.h"
 #include "agency/tasks/schema.h"
 #include "identity/accounts/key_keeper.h"
@@ -77,7 +78,8 @@ host::parts host_parts(agency_cloud& all) {
                 }
                 return pnr.office == office || agency::pnr_ownership{all, pnr}.allows_terminal(
                                                    cloud::terminal_of(typist), office);
-              }};
+              },
+          .after_refund = [&all] { cloud::try_to_credit_refunds(all); }};
 }
 
 }  // namespace

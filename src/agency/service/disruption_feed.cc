@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/service/agency_refunds.h"
 #include "agency/service/cloud.h"
 #include "agency/service/disruption_audience.h"
 #include "agency/tasks/disruption_store.h"
@@ -44,6 +45,8 @@ class disruption_batch {
   bool is_empty() const { return deliveries_.empty(); }
 
   result<void> deliver(std::optional<bureau::feed_position> reached) {
+    // Whoever reads of a refund must find the money.
+    if (!deliveries_.empty()) api::cloud::try_to_credit_refunds(service_);
     for (auto const buyer : buyers_) {
       try {
         service_.host_sessions.queue_notices(service_.with.orders, buyer);

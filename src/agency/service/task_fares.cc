@@ -76,11 +76,15 @@ result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_req
     return std::nullopt;
   }
   auto held = lock(asked.pnr);
+  auto const type =
+      asked.is_change ? agency::task_type::change_ticket : agency::task_type::issue_ticket;
   auto const hold = TRY(await_result<std::optional<bureau::fare_hold>>([&](auto tell) {
-    all_.tasks.fares().begin_payment(terminal_of(asked.typist), asked.pnr, asked.buyer,
+    all_.tasks.fares().begin_payment(terminal_of(asked.typist), type, asked.pnr, asked.buyer,
                                      std::move(tell));
   }));
   if (!hold) {
+    // Released terminals may ticket without a task, and the office's balance then pays.
+    if (asked.is_change) return refuse(refusal_code::not_payable);
     return std::nullopt;
   }
   if (TRY(agency::to_agency_units(all_, asked.due, all_.with.catalog.current()->schedule().money)) >
@@ -92,17 +96,38 @@ result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_req
                             .lock = std::move(held)};
 }
 
+// The engine forgets a payment some days after its booking, and a task may wait longer for staff.
+result<std::optional<task_fares::paid_fare>> task_fares::stored_payment(payment_id payment) {
+  constexpr auto kStoreLagMax = seconds{5};
+  if (!all_.with.projected.wait_for(all_.with.sales.figures().durable_seq, kStoreLagMax)) {
+    return refuse(refusal_code::overloaded);
+  }
+  auto const id = all_.with.orders.order_of_payment(payment);
+  if (!id) return std::nullopt;
+  auto const order = all_.with.orders.find(*id).value();
+  auto const booking = all_.with.orders.find_booking(*id).value();
+  auto amount = minor_units{};
+  for (auto const& line : booking.money) {
+    if (line.order == *id && line.what == money_move::paid &&
+        line.method == payment_method::counter) {
+      amount += line.amount;
+    }
+  }
+  return paid_fare{.amount = TRY(agency::to_agency_units(all_, amount, order.money)),
+                   .tickets = static_cast<std::uint8_t>(order.tickets.size())};
+}
+
 result<std::optional<task_fares::paid_fare>> task_fares::paid_by(bureau::task_row const& task) {
   auto const buyer = all_.tasks.fares().buyer_of(task.id);
   if (!buyer) {
     return std::nullopt;
   }
   auto& sales = all_.with.sales;
-  auto const payment = await_result<payment_view>([&](auto tell) {
-    sales.find_payment(payment_of_task(task.user, task.id), *buyer, std::move(tell));
-  });
+  auto const id = payment_of_task(task.user, task.id);
+  auto const payment = await_result<payment_view>(
+      [&](auto tell) { sales.find_payment(id, *buyer, std::move(tell)); });
   if (!payment) {
-    if (payment.error().code == refusal_code::unknown_payment) return std::nullopt;
+    if (payment.error().code == refusal_code::unknown_payment) return stored_payment(id);
     return std::unexpected{payment.error()};
   }
   auto const order = await_result<order_view>(
@@ -285,12 +310,13 @@ result<void> task_fares::settle(agency::settle_task word,
   return has_fare ? credit_refunds_since(*task) : result<void>{};
 }
 
-// A booking may have been cancelled while its fare was waiting for staff.
+// A booking may have been cancelled or changed while its fare was waiting for staff.
 result<void> task_fares::credit_refunds_since(bureau::task_row const& ticketing) {
   constexpr auto kCancellationsMax = std::size_t{100};
   auto const cancellations = all_.tasks.tasks().list(
       {.states = {agency::task_state::done},
-       .types = {agency::task_type::cancel_passenger, agency::task_type::cancel_pnr},
+       .types = {agency::task_type::cancel_passenger, agency::task_type::cancel_pnr,
+                 agency::task_type::change_ticket},
        .pnr = ticketing.pnr},
       {.limit = kCancellationsMax});
   for (auto const& each : cancellations.rows | std::views::reverse) {  // oldest first

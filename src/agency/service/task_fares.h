@@ -28,7 +28,8 @@ class task_fares {
  public:
   explicit task_fares(agency_cloud& all) : all_{all} {}
 
-  // For host::parts::paying_task. Refusal: quote_outdated (the fare is more than is held).
+  // For host::parts::paying_task. Refusals: quote_outdated (the fare is more than is held),
+  // not_payable (a terminal pays for a change without exactly one task for it).
   result<std::optional<host::task_payment>> paying_task(host::fare_request const&);
 
   // As terminal_desk::report, for the tasks that move fares.
@@ -51,6 +52,7 @@ class task_fares {
 
   std::unique_lock<std::mutex> lock(agency::locator);
   result<std::optional<paid_fare>> paid_by(bureau::task_row const&);
+  result<std::optional<paid_fare>> stored_payment(payment_id);
   result<bool> is_paid_by_another(bureau::task_row const&);
   result<void> correct_ticketing(bureau::task_row const&, bureau::task_report&);
   result<std::optional<agency::fine_units>> surcharge_of(bureau::task_row const& change);

@@ -1,13 +1,13 @@
 #include "agency/tasks/fare_records.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include "agency/tasks/money_desk.h"
 #include "agency/tasks/papers.h"
 #include "agency/tasks/publication.h"
 #include "agency/tasks/reading_room.h"
@@ -20,15 +20,20 @@ namespace {
 
 std::optional<fare_hold> find_fare_hold(writer& w,
                                         agency::terminal_id terminal,
+                                        agency::task_type type,
                                         agency::locator pnr) {
+  auto found = std::optional<fare_hold>{};
   for (auto const& lease : w.state().leases_of(terminal)) {
     auto const wish = w.state().find(lease.task).value().what.wish;
-    if (agency::holds_fare(wish.type) && wish.pnr == pnr &&
-        lease.mode == agency::task_mode::execute && !tickets_paid_at(w.db(), lease.task, w.now())) {
-      return fare_hold{.task = lease.task, .user = wish.user, .limit = wish.fare_most};
+    if (wish.type != type || wish.pnr != pnr || lease.mode != agency::task_mode::execute ||
+        tickets_paid_at(w.db(), lease.task, w.now())) {
+      continue;
     }
+    // Two ticketing tasks want the same thing, so either may pay. Two changes do not.
+    if (found) return type == agency::task_type::change_ticket ? std::nullopt : found;
+    found = fare_hold{.task = lease.task, .user = wish.user, .limit = wish.fare_most};
   }
-  return std::nullopt;
+  return found;
 }
 
 agency::fine_units sum_of_fare_refunds(sql::connection& db, agency::task_id task, instant since) {
@@ -89,14 +94,73 @@ std::vector<refundable_fare> payments_at_other_host(sql::connection& db,
   return out;
 }
 
+struct credited_refund {
+  agency::task_id task{};
+  agency::fine_units amount{};
+};
+
+std::optional<credited_refund> find_credited(writer& w, digest128 const& request) {
+  for (auto const& record : w.open_records()) {
+    for (auto const& event : record.events) {
+      auto const* const changed = std::get_if<agency::funds_changed>(&event);
+      if (changed != nullptr && changed->what.request == request && changed->what.task) {
+        return credited_refund{*changed->what.task, changed->what.amount};
+      }
+    }
+  }
+  auto query = w.db().prepare("SELECT task, amount FROM funds_changes WHERE request = ?");
+  if (!fill(query, request).step()) return std::nullopt;
+  auto out = credited_refund{};
+  read_row(query, out.task, out.amount);
+  return out;
+}
+
+// These names are stored. One credit of a cancellation has the name without a task.
+digest128 refund_request(agency::task_id cancellation, std::optional<agency::task_id> paid = {}) {
+  auto name = fmt::format("refund reported by {}", std::to_underlying(cancellation));
+  if (paid) name += fmt::format(" of {}", std::to_underlying(*paid));
+  return request_digest(account_id{}, name);
+}
+
+// Credits what the cancellation has not credited yet, at most once for each fare. The newest is
+// refunded first, as in the sales engine.
+agency::fine_units credit_remainder(writer& w,
+                                    agency::task_id cancellation,
+                                    agency::fine_units reported,
+                                    std::vector<refundable_fare> fares) {
+  auto const first = find_credited(w, refund_request(cancellation));
+  auto left = first ? reported - first->amount : reported;
+  for (auto& fare : fares) {
+    auto const earlier = find_credited(w, refund_request(cancellation, fare.task));
+    if (earlier) left = left - earlier->amount;
+    if (earlier || (first && first->task == fare.task)) fare.amount = {};
+  }
+  auto credited = agency::fine_units{};
+  for (auto const& fare : fares | std::views::reverse) {
+    auto const is_first = !first && fare.task == fares.front().task;
+    auto const refund =
+        agency::change_funds{.user = fare.payer,
+                             .why = agency::change_funds::reason::fare_refund,
+                             .amount = std::min(left - credited, fare.amount),
+                             .request = is_first ? refund_request(cancellation)
+                                                 : refund_request(cancellation, fare.task),
+                             .task = fare.task};
+    if (refund.amount > agency::fine_units{} && w.carry_out(refund)) {
+      credited = credited + refund.amount;
+    }
+  }
+  return credited;
+}
+
 }  // namespace
 
 void fare_records::begin_payment(agency::terminal_id terminal,
+                                 agency::task_type type,
                                  agency::locator pnr,
                                  account_id buyer,
                                  told<std::optional<fare_hold>> tell) {
-  writer_.ask(std::move(tell), [this, terminal, pnr, buyer]() -> result<std::optional<fare_hold>> {
-    auto const hold = find_fare_hold(writer_, terminal, pnr);
+  writer_.ask(std::move(tell), [=, this]() -> result<std::optional<fare_hold>> {
+    auto const hold = find_fare_hold(writer_, terminal, type, pnr);
     if (hold) {
       writer_.write([this, task = hold->task, buyer] {
         papers{writer_.db(), seal_}.put({task, paper_kind::host_payment},
@@ -132,7 +196,12 @@ void fare_records::credit_late_refund(agency::task_id cancellation,
                                       agency::fine_units reported,
                                       told<void> tell) {
   writer_.ask(std::move(tell), [this, cancellation, reported]() -> result<void> {
-    credit_reported_refund(writer_, cancellation, reported);
+    auto fares = find_refundable_fares(writer_, cancellation);
+    // The refund cannot have been for a change that was asked for after it.
+    for (auto& each : fares) {
+      if (each.task > cancellation) each.amount = {};
+    }
+    credit_remainder(writer_, cancellation, reported, std::move(fares));
     return {};
   });
 }
@@ -154,32 +223,7 @@ std::vector<refundable_fare> find_refundable_fares(writer& w, agency::task_id ca
 agency::fine_units credit_reported_refund(writer& w,
                                           agency::task_id cancellation,
                                           agency::fine_units reported) {
-  auto const fares = find_refundable_fares(w, cancellation);
-  auto const refund_of = [&](refundable_fare const& fare, agency::fine_units amount) {
-    auto name = fmt::format("refund reported by {}", std::to_underlying(cancellation));
-    if (fare.task != fares.front().task) {
-      name += fmt::format(" of {}", std::to_underlying(fare.task));
-    }
-    return agency::change_funds{.user = fare.payer,
-                                .why = agency::change_funds::reason::fare_refund,
-                                .amount = amount,
-                                .request = request_digest(account_id{}, name),
-                                .task = fare.task};
-  };
-  auto const was_credited = [&](refundable_fare const& fare) {
-    return is_recorded(w.db(), refund_of(fare, {})).has_value();
-  };
-  auto credited = agency::fine_units{};
-  if (std::ranges::any_of(fares, was_credited)) {
-    return credited;
-  }
-  for (auto const& fare : fares) {
-    auto const amount = std::min(reported - credited, fare.amount);
-    if (amount > agency::fine_units{} && w.carry_out(refund_of(fare, amount))) {
-      credited = credited + amount;
-    }
-  }
-  return credited;
+  return credit_remainder(w, cancellation, reported, find_refundable_fares(w, cancellation));
 }
 
 }  // namespace chepiao::bureau

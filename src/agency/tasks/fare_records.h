@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "agency/dispatch/ids.h"
+#include "agency/dispatch/task.h"
 #include "agency/tasks/told.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
@@ -35,9 +36,11 @@ class fare_records {
   fare_records(writer& w, reading_room& room, cipher const& seal)
       : writer_{w}, room_{room}, seal_{seal} {}
 
-  // The task under whose lease the terminal is ticketing the booking; nothing if there is none, or
-  // another task has paid. Stores `buyer` durably, so that the payment is found after a crash.
+  // The task of this type under whose lease the terminal is paying for the booking; nothing if
+  // there is none, another task has paid for the tickets, or several changes could be meant. Stores
+  // `buyer` durably, so that the payment is found after a crash.
   void begin_payment(agency::terminal_id,
+                     agency::task_type,
                      agency::locator,
                      account_id buyer,
                      told<std::optional<fare_hold>>);
@@ -47,7 +50,8 @@ class fare_records {
   std::optional<agency::fine_units> reported_fare(agency::task_id) const;
   // Whether a terminal said of a task in manual review that it has issued the tickets.
   bool was_reported_issued(agency::task_id) const;
-  // As credit_reported_refund, for a cancellation that ended before its fare was charged. Once.
+  // As credit_reported_refund, for a task that ended before a fare or surcharge was charged.
+  // Credits only what it has not credited yet, and only to older tasks.
   void credit_late_refund(agency::task_id cancellation, agency::fine_units reported, told<void>);
   // The sum of the task's fare refunds from `since` on.
   agency::fine_units refunded(agency::task_id, instant since) const;
@@ -68,8 +72,9 @@ struct refundable_fare {
 std::vector<refundable_fare> find_refundable_fares(writer&, agency::task_id cancellation);
 
 // Credits the refund that a terminal of another host reports for a cancellation or a change, to the
-// users who paid for the booking at that office. Returns the amount credited, which is at most what
-// is left of the fare and of later surcharges. On the writer's thread, with the books up to date.
+// users who paid for the booking at that office, newest payment first. Returns the amount credited,
+// which is at most what is left of the fare and of later surcharges. On the writer's thread, with
+// the books up to date.
 agency::fine_units credit_reported_refund(writer&,
                                           agency::task_id cancellation,
                                           agency::fine_units reported);

@@ -50,15 +50,28 @@ result<void> admit_reseller(request_context const& c) {
   return agency::claim_customer(*c.agencies, c.caller, guest);
 }
 
+// Authorization read an earlier book, in which the caller may still have been a reseller.
+bool holds_permission(access_book const& book, account_id caller, permission what, instant now) {
+  return row_of(what).over == permission_row::reach::part ? book.may_somewhere(caller, what, now)
+                                                          : book.may(caller, what, {}, now);
+}
+
 http::handler with_reseller_scope(endpoint_table const& table,
                                   route_row const& row,
                                   http::handler const& own) {
   return [env = table.environment, &operation = contract::operation_named(row.operation.id),
-          usual = row.handle, next = std::make_shared<http::handler const>(own)](
-             http::request&& request, reply_to client) {
+          required = permission_of(row.operation.id), usual = row.handle,
+          next = std::make_shared<http::handler const>(own)](http::request&& request,
+                                                             reply_to client) {
     auto const& accounts = env->leader->accounts;
     auto const caller = account_of(accounts, request);
-    if (!caller || !is_reseller(*accounts.access().book(), *caller, env->node.time.now())) {
+    if (!caller) return client->respond(refused(caller.error()));
+    auto const book = accounts.access().book();
+    auto const now = env->node.time.now();
+    if (!is_reseller(*book, *caller, now)) {
+      if (!holds_permission(*book, *caller, required, now)) {
+        return client->respond(refused(refusal_code::not_allowed));
+      }
       return usual(std::move(request), std::move(client));
     }
     auto const shared = std::make_shared<reply_to>(std::move(client));

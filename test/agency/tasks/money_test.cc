@@ -24,6 +24,24 @@ TEST(money, is_recharged_once_for_one_request) {
       home->money().changes({.why = agency::change_funds::reason::deduction}, {}).rows.empty());
 }
 
+TEST(money, takes_a_sale_and_a_refund_that_equal_their_commission) {
+  using enum agency::change_funds::reason;
+  auto home = house{};
+  auto const post = [&](agency::change_funds::reason why, std::int64_t amount) {
+    auto const posting =
+        agency::post_sale{.change = {.user = kAlice, .why = why, .amount = fine_units{amount}},
+                          .commission = fine_units{-amount}};
+    return told_by<void>([&](auto tell) {
+      home->money().post_sale(posting, std::to_string(amount), "", std::move(tell));
+    });
+  };
+  EXPECT_TRUE(post(sale, -100));
+  EXPECT_TRUE(post(fare_refund, 100));
+  EXPECT_FALSE(post(sale, 0));
+  EXPECT_EQ(home->money().balance(kAlice).cash, fine_units{});
+  EXPECT_EQ(home->money().changes({.users = {kAlice}}, {}).rows.size(), 4U);
+}
+
 TEST(money, is_not_changed_by_another_wish_under_a_request_that_was_used) {
   auto home = house{};
   auto const wish = agency::change_funds{.user = kAlice,

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "agency/service/ledger_currency.h"
 #include "back_office/counter/cash_movements.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/reporting/reporting_store.h"
@@ -173,6 +174,8 @@ result<payment::payout_guard*> claim_payout(request_context const& c,
 
 result<void> check_not_agency_funds(request_context const& c, payout_view const& due) {
   if (due.method != payment_method::counter) return {};
+  // Nothing is exchanged, so such a refund cannot be credited.
+  if (c.agencies != nullptr && due.money != agency::ledger_currency(*c.agencies)) return {};
   if (!c.sums.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
   auto const in_drawer =
       c.sums.read([&](sql::connection& db) { return is_drawer_payment(db, due.payment); });
