@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 #include "catalog/fare/refusals.h"
@@ -86,11 +87,14 @@ instant last_paid_at(stored_booking const& booking, payment_method method) {
   return out;
 }
 
-minor_units refunded_without_tender(stored_booking const& booking) {
+// Refunds of releases 1 to 3 do not tell an agency's funds from cash. They went to the payments of
+// their own order, and a task paid only for the first.
+minor_units refunded_to_agencies(stored_booking const& booking, bool has_paid_first_order) {
   auto sum = minor_units{};
   for (auto const& order : booking.orders) {
+    auto const is_agencys = has_paid_first_order && order.order == booking.orders.front().order;
     for (auto const& [at, share] : order.funding.refunds) {
-      if (share.source.is_tender("") || share.source.is_tender(kAgencyFundsCode)) {
+      if (share.source.is_tender(kAgencyFundsCode) || (is_agencys && share.source.is_tender(""))) {
         sum += share.amount;
       }
     }
@@ -98,22 +102,31 @@ minor_units refunded_without_tender(stored_booking const& booking) {
   return sum;
 }
 
-// The store counts agencies' funds as cash. If there were several payers, it may not know whose
-// money the earlier refunds took, so each is left what is certainly theirs. Returns that of the
-// real cash.
+// The store counts agencies' funds as cash, of which `left` has not gone back. Returns the part of
+// it that is real cash.
 minor_units add_agency_sources(order_store& orders,
                                stored_booking const& booking,
                                minor_units left,
                                past_order& out) {
-  auto const refunded = refunded_without_tender(booking);
-  auto cash = left;
-  for (auto part : agency_payments_of(orders, booking)) {
-    cash = cash - part.amount;
-    part.amount = std::min(std::max(part.amount - refunded, minor_units{}), left);
-    left = left - part.amount;
-    out.sources.push_back({.left = std::move(part), .paid_at = booking.orders.front().created_at});
+  auto paid = agency_payments_of(orders, booking);
+  if (paid.empty()) return left;
+  auto const& first = booking.orders.front();
+  auto const has_paid_first = orders.order_of_payment(paid.front().payment) == first.order;
+  // As in the engine, a passenger's surcharge does not go back with the tickets of the first order.
+  auto const paid_at =
+      has_paid_first && out.facts.order == first.order ? instant::max() : first.created_at;
+  auto refunded = refunded_to_agencies(booking, has_paid_first);
+  for (auto& part : std::views::reverse(paid)) {
+    auto const taken = std::min(part.amount, refunded);
+    refunded = refunded - taken;
+    part.amount = part.amount - taken;
   }
-  return std::max(cash, minor_units{});
+  for (auto& part : paid) {
+    part.amount = std::min(part.amount, left);
+    left = left - part.amount;
+    out.sources.push_back({.left = std::move(part), .paid_at = paid_at});
+  }
+  return left;
 }
 
 void add_sources(order_store& orders, stored_booking const& booking, past_order& out) {
