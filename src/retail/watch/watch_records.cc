@@ -136,6 +136,7 @@ store_definition watch_jobs_store() {
                          {2, kWaitlistColumns},
                          {3, kNumberedNews, kPostgresNumberedNews},
                          {4, "ALTER TABLE jobs ADD COLUMN progress BLOB;"}},
+          .additive_migrations = {{3, 4}},
           .plain_blobs = {"jobs.wish", "jobs.progress"},
           .exempt = {{"an account keeps its latest 50 ended jobs", {"jobs"}},
                      {"a job keeps its latest news", {"news"}}}};
