@@ -155,7 +155,9 @@ async function watchJobs(shop) {
   await watch(9, 'K9', { waitlist: true })
   await pay(await buyer.read())
   await shop.announce(full, 'cancel')
-  const ended = await buyer.read()
+  const emails = [await buyer.read(), await buyer.read()]
+  const ended = emails.find(({ booking }) => booking)
+  shop.says('a job without a train stops', emails.find((each) => each !== ended), shop.pick('stopped your watch job', '已停止'))
   shop.says('a cancelled train ends its waitlist', ended, shop.pick('its train is cancelled', '车次已停运'), shop.pick('Your refund is ¥300.00', '退款金额为 ¥300.00'))
   shop.same('with the deposit back', ended.booking.money.refunded.amount, 30_000)
 }

@@ -53,7 +53,7 @@ TEST_F(expired_agency_rows, all_go_and_leave_balances_and_the_journal_intact) {
       "INSERT INTO packed_sums VALUES (1, x'00');"
       "INSERT INTO terminal_pnrs VALUES (1, 1, 0, 'ABC123', 1, 1, 1);"
       "INSERT INTO task_remarks (task, at, staff, text) SELECT id, 1, 1, '' FROM tasks;"
-      "INSERT INTO top_ups VALUES ('a', 1, 'alipay', 1, 1, 1, 1, '')");
+      "INSERT INTO top_ups VALUES ('a', 1, 'alipay', 1, 1, 1, 1, '', 'CNY')");
   auto const has_rows = [&](std::string_view table) {
     return db.query_text(fmt::format("SELECT count(*) FROM {}", table)) != "0";
   };
