@@ -82,16 +82,36 @@ async function owners(check, { agency, clock, mail }) {
   await agency.told('PUT', `${own}/notice-preferences`, { kinds: [{ kind: 'disruption', page: true, email: true }] }, carl)
   const date = clock.date(5)
   const [pnr, { X1 }] = [await agency.ticket(date), await agency.departures(date)]
-  await agency.told('PUT', `${admin}/offices/${office}/pnrs/${pnr}`, { owner: 'carl' })
+  const other = await agency.ticket(date)
+  for (const each of [pnr, other]) await agency.told('PUT', `${admin}/offices/${office}/pnrs/${each}`, { owner: 'carl' })
   for (const platform of ['6', '7']) await agency.dispatch(X1, 'platform', { station: 'AAA', platform })
-  const email = await until('the email', () => mail.emailsTo(address).find(({ subject }) => subject.includes(pnr)))
-  check('the new owner is emailed', email.text.includes('7 站台') && email.text.includes(`/agency/disruptions?reference=${pnr}`), `${email.subject}: ${email.text}`)
+  const email = await until('the email', () => mail.emailsTo(address).find(({ subject }) => subject.includes('PNR')))
+  check('the new owner is emailed of both PNRs', email.text.includes('7 站台') && email.text.includes('/agency/disruptions') && [pnr, other].every((each) => `${email.subject} ${email.text}`.includes(each)), `${email.subject}: ${email.text}`)
   check('the former owner is told nothing', (await agency.disruptions(pnr)).length === 0)
 
   await agency.told('DELETE', `${admin}/offices/${office}/users/carl`)
   await agency.dispatch(X1, 'cancel')
   await agency.latest(pnr, 'refunded', agency.staff)
   check('the administrator hears in place of an owner who has left', events(await agency.disruptions(pnr, carl)) === 'platform_changed')
+}
+
+async function byStaff(check, { agency, callbacks, clock }) {
+  const date = clock.date(8)
+  const pnr = await agency.ticket(date, ['LI/NA', 'LI/BO'])
+  const [{ order_id: order, tickets }] = await agency.orders()
+  const queued = async () => (await agency.host('QT')).data.queues.RE ?? 0
+  const before = await queued()
+  const counter = `/api/v1/admin/counter/orders/${order}`
+  await agency.told('PUT', `/api/v1/admin/orders/${order}/passenger-name`, { ticket_id: tickets[1].ticket_id, name: 'LI/BAO' })
+  const refund = () => agency.client.call('POST', `${counter}/refunds`, { body: { ticket_ids: [tickets[0].ticket_id] }, token: agency.staff, key: 'repeated-refund' })
+  const returned = (await refund()).body.order.refunded.amount
+  await refund()
+  const change = await agency.told('POST', `${counter}/changes`, { departure_id: (await agency.departures(date)).X2, from: 'AAA', to: 'EEE', class: 'second' })
+  if (change.order.status !== 'TICKETED') await agency.told('POST', `/api/v1/admin/orders/${change.order.order_id}/payments`, { method: 'counter' })
+  const all = await agency.disruptions(pnr)
+  check('steps at the counter are announced once each', events(all) === 'name_corrected,refunded_by_staff,changed_by_staff' && await queued() === before + 3, JSON.stringify(all))
+  check('with the amount, and what is booked now', all[1].details.amount === (returned / 100).toFixed(2) && all[0].details.legs[0].train === 'X2' && all[0].text_en.includes('Before: X1'), JSON.stringify(all))
+  await until('the callbacks', () => callbacks.heard.filter(({ said }) => said.pnr === pnr).length === 3)
 }
 
 async function manyAcrossKills(check, scene) {
@@ -122,16 +142,26 @@ async function compensation(check, scene) {
   const { examples } = await agency.told('GET', '/api/v1/admin/compensation/scheme')
   await agency.told('PUT', '/api/v1/admin/compensation/scheme', { ...examples.find(({ code }) => code === 'delay_repay').scheme, automatic: false })
   const pnr = await agency.ticket(clock.date(1))
-  const [{ order_id: order }] = await agency.orders()
-  await agency.dispatch((await agency.departures(clock.date(1))).X1, 'delay', { minutes: 45 })
+  const before = (await agency.host('QT')).data.queues.RE
+  await agency.dispatch((await agency.departures(clock.date(1))).X1, 'delay', { minutes: 75 })
   await agency.latest(pnr, 'delayed')
-  await restart(scene, () => clock.advance(2 * day))
-  for (const [role, name] of [['staff', 'head'], ['user', 'publisher']]) agency[role] = await agency.client.signIn(name)
+  const isFree = async () => (await agency.host(`RT${pnr}`)).text.includes('WITHOUT FEE')
+  const later = async (time) => {
+    await restart(scene, () => clock.advance(time))
+    for (const [role, name] of [['staff', 'head'], ['user', 'publisher']]) agency[role] = await agency.client.signIn(name)
+  }
+  await later(day + day / 12)
   const due = await agency.latest(pnr, 'compensation_due')
-  await agency.told('PUT', `/api/v1/admin/bookings/${order}/compensation`, {})
-  const paid = await agency.latest(pnr, 'compensation_paid')
-  check('compensation is announced, and so is its payment', due.details.amount === '100.00' && paid.details.amount === '100.00', JSON.stringify([due, paid]))
-  check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === 2)
+  const wasFree = await isFree()
+  await later(2 * day)
+  // The review at the start may come before the departure closes.
+  const paid = await until('the payment', async () => {
+    await agency.client.call('POST', '/api/v1/admin/jobs/compensation/run', { token: agency.staff })
+    return (await agency.disruptions(pnr)).find(({ details }) => details.event === 'compensation_paid')
+  })
+  check('compensation is announced, and paid without a claim', due.details.amount === '200.00' && paid.details.amount === '200.00', JSON.stringify([due, paid]))
+  check('then no free refund is offered', wasFree && !await isFree() && due.details.feeFree && !paid.details.feeFree)
+  check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === before + 2)
 }
 
 // The task database of an earlier release has no position, and the order store has its old notices.
@@ -158,7 +188,7 @@ export async function drill(check) {
   const agency = new DisruptedAgency(server)
   try {
     await agency.open()
-    for (const part of [delayThenMove, subscription, owners, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
+    for (const part of [delayThenMove, subscription, owners, byStaff, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
     check('no message names a passenger', !/LI\/NA|E2000/.test(JSON.stringify([callbacks.heard, await agency.disruptions('')])))
     if (!onPostgres) await upgrade(check, { agency, clock })
   } finally {

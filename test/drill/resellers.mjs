@@ -194,6 +194,16 @@ async function disruption(check, operator) {
   check('its refund reverses the sale', (await operator.balance('first')) === before + 18_500)
 }
 
+async function ownAndStaffRefunds(check, operator) {
+  await operator.addKiosk('told', { commission_rate: 0, credit_limit: 1_000_000 })
+  const [voided, own, byStaff, last] = [await operator.sell('told'), await operator.sell('told'), await operator.sell('told'), await operator.sell('told', 7)]
+  await operator.must('told', 'POST', `admin/counter/orders/${voided.order_id}/void`, {})
+  for (const [user, { order_id: id, tickets }] of [['told', own], ['head', byStaff]]) await operator.must(user, 'POST', `admin/bookings/${id}/refunds`, { ticket_ids: [tickets[0].ticket_id] })
+  await operator.must('head', 'POST', `admin/departures/${await operator.departure(7)}/cancel`, {})
+  const { notices } = await poll(() => operator.must('told', 'GET', 'agency/notices'), (inbox) => inbox.notices.some(({ title_en: title }) => title.includes(last.reference)))
+  check("a kiosk hears of the operator's refund, and not of its own refund or void", notices.length === 2 && notices[1].title_en.includes(byStaff.reference) && notices[1].text_en.includes('goes back'), JSON.stringify(notices))
+}
+
 async function revokedRole(check, operator) {
   await operator.addKiosk('leaving', { commission_rate: 0, credit_limit: 0 })
   const { order_id: id } = await operator.hold('head')
@@ -247,7 +257,7 @@ async function pastRefunds(check, operator, payers) {
 async function refundsAndStatements(check, operator) {
   await operator.addKiosk('harbour', { commission_rate: 750, credit_limit: 1_000_000, company: 'Harbour Kiosk' })
   await operator.must('head', 'POST', 'admin/agency/members/harbour/funds', { kind: 'recharge', amount: '500', remark: '=Deposit' })
-  const scheme = { enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 60, percent: 50 }], minimum: 0, claim_days: 90, excused_causes: [], ignore_announced: false, pass_shares: [] }
+  const scheme = { enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 60, percent: 50 }], minimum: 0, claim_days: 90, excused_causes: ['weather'], ignore_announced: false, pass_shares: [] }
   await operator.must('head', 'PUT', 'admin/compensation/scheme', scheme)
   const agent = new Terminal(operator.folder, await operator.agency.newTerminal('A1'), operator.server.port)
   const { env } = process
@@ -269,6 +279,8 @@ async function refundsAndStatements(check, operator) {
   const late = await operator.departure(1)
   await operator.restart(() => operator.clock.advance(day + 12 * hour))
   await operator.must('head', 'POST', `admin/departures/${late}/delay`, { minutes: 90 })
+  // Excused for now, so that the compensation falls due only weeks later.
+  await operator.must('head', 'PUT', `admin/departures/${late}/cause`, { cause: 'weather' })
   const month = operator.clock.date().slice(0, 7)
   // A departure closes at the first start, and its orders leave the engine some days after that.
   for (const days of [15, 15]) {
@@ -280,7 +292,10 @@ async function refundsAndStatements(check, operator) {
   const closed = await operator.statement('harbour', `?month=${month}`)
   const totals = ({ body }) => ['opening', 'sales', 'refunds', 'commission', 'payments', 'closing'].map((name) => body[name].amount).join()
   check('a statement adds up', closed.body.final && totals(closed) === '0,-40000,12000,2100,50000,24100', closed.text)
+  await operator.must('head', 'PUT', `admin/departures/${late}/cause`, { cause: 'technical' })
   await pastRefunds(check, operator, [['publisher', byTask[1], 100, byTask[0]], ['harbour', byKiosk[1], 92.5, byKiosk[0]]])
+  const { funds } = await operator.must('head', 'GET', 'admin/agency/funds?kind=fare_refund&user=publisher')
+  check('late credits name their PNRs', funds.length > 2 && funds.every(({ remark }) => /^[A-Z0-9]{6}$/.test(remark)), JSON.stringify(funds))
   const next = await operator.statement('harbour')
   check('later refunds are in the next month', (await operator.statement('harbour', `?month=${month}`)).text === closed.text && totals(next) === '24100,0,14000,-1050,0,37050', next.text)
   const file = (format) => operator.call('head', 'GET', `admin/resellers/harbour/statement?month=${month}&format=${format}&lang=en`)
@@ -301,6 +316,7 @@ export async function drill(check) {
     await ownSalesOnly(check, operator)
     await limit(check, operator)
     await disruption(check, operator)
+    await ownAndStaffRefunds(check, operator)
     await revokedRole(check, operator)
     await refundsAndStatements(check, operator)
     if (!operator.server.database) await crashes(check, operator)

@@ -88,6 +88,9 @@ pnr_booking booking_of_pnr(booking_view const& booking,
                              .sold = sold,
                              .route = order->routes.at(i),
                              .state = state});
+      // A compensated ticket can be neither refunded nor changed.
+      if ((listed_tickets(order->compensated) >> i & 1U) != 0)
+        out.tickets.back().route.fee_free = false;
     }
   }
   std::ranges::stable_sort(out.tickets, {}, [](pnr_ticket const& each) {

@@ -15,6 +15,7 @@
 #include "agency/service/ledger_currency.h"
 #include "platform/base/await_result.h"
 #include "platform/base/failure.h"
+#include "platform/base/order_reference.h"
 #include "sales/event/agency_payment.h"
 #include "sales/read_model/counter_dues.h"
 
@@ -34,6 +35,15 @@ void log_foreign_refund(currency refund, currency ledger) {
   if (logged.insert(line).second) log_repeating_error(line);
 }
 
+// The PNR, unless the booking has none or was split into several.
+std::string sale_remark(agency_cloud& all, order_id order) {
+  auto const stored = all.with.orders.find(order);
+  auto const booking = stored ? stored->booking : order;
+  auto const pnrs = all.host_sessions.pnrs_of(booking);
+  return pnrs.size() == 1 ? std::string{pnrs.front().origin.code.text()}
+                          : to_text(reference_of(booking));
+}
+
 result<void> credit_task_fare(agency_cloud& all,
                               payout_view const& payout,
                               std::optional<bureau::task_row> const& task,
@@ -43,7 +53,8 @@ result<void> credit_task_fare(agency_cloud& all,
       .why = agency::change_funds::reason::fare_refund,
       .amount = TRY(agency::to_agency_units(all, payout.amount, payout.money))};
   if (task) refund.task = task->id;
-  auto const remark = task && task->pnr ? std::string{task->pnr->text()} : "";
+  auto const remark =
+      task && task->pnr ? std::string{task->pnr->text()} : sale_remark(all, payout.order);
   return await_result<void>(
       [&](auto tell) { all.tasks.money().change(refund, name, remark, std::move(tell)); });
 }

@@ -18,6 +18,7 @@ struct party_ticket {
   ticket_route const* route = nullptr;
   bool is_gone = false;
   bool is_changed = false;
+  bool is_compensated = false;
 };
 
 std::vector<party_ticket> party_tickets(stored_order const& order,
@@ -28,7 +29,8 @@ std::vector<party_ticket> party_tickets(stored_order const& order,
     out.push_back({.held = &order.tickets[i],
                    .route = &order.routes.at(i),
                    .is_gone = (order.refunded >> i & 1U) != 0,
-                   .is_changed = (order.changed >> i & 1U) != 0});
+                   .is_changed = (order.changed >> i & 1U) != 0,
+                   .is_compensated = (listed_tickets(order.compensated) >> i & 1U) != 0});
   }
   return out;
 }
@@ -37,6 +39,7 @@ std::vector<party_ticket> party_tickets(stored_order const& order,
 bool may_concern(disruption_kind kind, party_ticket const& ticket) {
   switch (kind) {
     case disruption_kind::moved:
+    case disruption_kind::changed_by_staff:
       return ticket.is_changed;
     case disruption_kind::refunded:
     case disruption_kind::refunded_by_staff:
@@ -76,7 +79,10 @@ void add_party_leg(std::vector<party_leg>& legs, party_ticket const& ticket) {
     auto const later = std::ranges::find_if(
         legs, [&](party_leg const& each) { return each.route.current().from.at > runs.from.at; });
     leg = legs.insert(later, party_leg{*ticket.route, {}});
+    leg->route.fee_free = false;
   }
+  // A compensated ticket can be neither refunded nor changed.
+  if (ticket.route->fee_free && !ticket.is_compensated) leg->route.fee_free = true;
   if (ticket.held->place == ticket_place::seat && !ticket.held->label.empty()) {
     leg->seats.push_back(fmt::format("{}/{}", ticket.held->coach, ticket.held->label));
   }
@@ -152,6 +158,9 @@ std::optional<disruption_report> report_disruption(disruption const& event,
                                                    std::span<passenger_id const> only) {
   auto const order = std::ranges::find(booking.orders, event.order, &stored_order::order);
   if (order == booking.orders.end()) return std::nullopt;
+  if (event.passenger && !only.empty() && std::ranges::count(only, *event.passenger) == 0) {
+    return std::nullopt;
+  }
   auto affected = affected_legs(event.kind, *order, only);
   if (!affected) return std::nullopt;
   auto out = disruption_report{.event = event,
@@ -159,7 +168,7 @@ std::optional<disruption_report> report_disruption(disruption const& event,
                                .affected = *std::move(affected),
                                .status = party_status::ended,
                                .legs = {}};
-  if (!only.empty()) out.event.amount = {};
+  if (!only.empty()) out.event.amount = out.event.paid = {};
   for (auto const& each : booking.orders) add_current_state(out, each, only);
   return out;
 }

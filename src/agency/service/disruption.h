@@ -30,6 +30,8 @@ enum class disruption_kind : std::uint8_t {
   running_again,
   compensation_due,
   compensation_paid,
+  changed_by_staff,
+  name_corrected,
 };
 
 // Something that happened to an order without its buyer's doing.
@@ -40,6 +42,9 @@ struct disruption {
   order_id order;
   minor_units amount{};  // returned, or due
   seconds delay{};
+  minor_units paid{};  // for a change
+  account_id staff{};  // who did it, and needs no notice; 0 for what the notice log has
+  std::optional<passenger_id> passenger{};  // if it is about only one
 };
 
 disruption disruption_of(notice const&);

@@ -5,12 +5,14 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "agency/service/agency_refunds.h"
+#include "agency/service/announce.h"
 #include "agency/service/cloud.h"
 #include "agency/service/disruption_audience.h"
 #include "agency/tasks/disruption_store.h"
@@ -26,6 +28,22 @@ namespace {
 constexpr auto kFeedBatchMax = std::size_t{200};
 constexpr auto kFeedInterval = milliseconds{200};
 constexpr auto kFeedRetry = milliseconds{1'000};
+
+// Empty for what the notice log has, from which the host fills its queues.
+std::string direct_queue_reason(disruption const& event) {
+  switch (event.kind) {
+    case disruption_kind::compensation_due:
+      return "DELAY COMPENSATION DUE";
+    case disruption_kind::compensation_paid:
+      return "DELAY COMPENSATION PAID";
+    case disruption_kind::changed_by_staff:
+      return "CHANGED BY STAFF";
+    case disruption_kind::name_corrected:
+      return "NAME CORRECTED BY STAFF";
+    default:
+      return event.staff == account_id{} ? "" : "REFUNDED BY STAFF";
+  }
+}
 
 // Collects what some disruptions mean for agency users, and delivers it. The queues are filled
 // first: they take nothing twice, and a failure after that repeats the whole batch.
@@ -73,6 +91,7 @@ class disruption_batch {
       if (!report) continue;
       auto row = disruption_message(*report, each.sale);
       for (auto const user : each.users) {
+        if (user == event.staff) continue;
         row.user = user;
         deliveries_.push_back({event.source, row, callback_of(user)});
       }
@@ -80,13 +99,11 @@ class disruption_batch {
   }
 
   void queue(disruption const& event, stored_order const& order) {
-    if (event.kind < disruption_kind::compensation_due) {
+    if (auto const why = direct_queue_reason(event); why.empty()) {
       buyers_.insert(order.account);
-      return;
+    } else {
+      service_.host_sessions.queue_refund_news(order.booking, event.at, why);
     }
-    auto const is_due = event.kind == disruption_kind::compensation_due;
-    service_.host_sessions.queue_refund_news(
-        order.booking, event.at, is_due ? "DELAY COMPENSATION DUE" : "DELAY COMPENSATION PAID");
   }
 
   // A subscription rests while its key is disabled, and ends with the key.
@@ -209,6 +226,12 @@ void disruption_feed::start() {
 
 void disruption_feed::stop() {
   impl_->worker.stop();
+}
+
+result<void> announce_disruption(api::agency_cloud& service, disruption const& event) {
+  auto batch = disruption_batch{service};
+  batch.add(event);
+  return batch.deliver(std::nullopt);
 }
 
 result<void> announce_compensation(api::agency_cloud& service, due_compensation const& what) {

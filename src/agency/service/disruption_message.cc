@@ -49,6 +49,9 @@ constexpr auto kDisruptionWords = std::to_array<disruption_words>({
      "delay compensation due"},
     {disruption_kind::compensation_paid, "compensation_paid", "晚点赔偿已支付",
      "delay compensation paid"},
+    {disruption_kind::changed_by_staff, "changed_by_staff", "已由工作人员改签", "changed by staff"},
+    {disruption_kind::name_corrected, "name_corrected", "乘客姓名已由工作人员更正",
+     "a passenger's name corrected by staff"},
 });
 static_assert(covers_enum(kDisruptionWords, &disruption_words::kind));
 
@@ -74,6 +77,35 @@ std::string travel_date(leg_facts const& leg) {
   return stop_time_text(leg.from).substr(0, 10);
 }
 
+// The date is left out where it is that of the departure.
+std::string time_in_leg(leg_facts const& leg, leg_end const& end, seconds shift = {}) {
+  auto const full = stop_time_text(end, shift);
+  return full.starts_with(travel_date(leg)) ? full.substr(11) : full;
+}
+
+bool is_exchange(disruption_kind kind) {
+  return kind == disruption_kind::moved || kind == disruption_kind::changed_by_staff;
+}
+
+// The most by which a retiming or an exchange has brought a departure forward.
+seconds earlier_by(disruption_report const& report) {
+  auto most = seconds{0};
+  auto const compare = [&](leg_facts const& before, leg_facts const& now) {
+    most = std::max(most, std::chrono::duration_cast<seconds>(before.from.at - now.from.at));
+  };
+  for (auto const& old : report.affected) {
+    auto const& runs = old.route.current();
+    if (report.event.kind == disruption_kind::schedule_changed) compare(old.route.sold, runs);
+    auto const successor = std::ranges::find_if(report.legs, [&](party_leg const& each) {
+      return each.route.current().from.station.code == runs.from.station.code;
+    });
+    if (is_exchange(report.event.kind) && has_route(old) && successor != report.legs.end()) {
+      compare(runs, successor->route.current());
+    }
+  }
+  return most;
+}
+
 // One message in one language.
 class disruption_writer {
  public:
@@ -87,13 +119,28 @@ class disruption_writer {
       auto const& runs = leg.route.current();
       trains.push_back(say("{1} {0}", "{0} on {1}", train_title(runs.numbers), travel_date(runs)));
     }
+    auto what = headline();
+    if (auto const by = earlier_by(report_); by > seconds{0}) {
+      what += say("，提前 {}出发", ", leaves {} earlier", local_duration(by, speaks_));
+    }
     return say("{} {}：{} {}", "{} {}, {}: {}", is_pnr ? "PNR" : say("订单", "Booking"), reference,
-               local_list(trains, speaks_), headline());
+               local_list(trains, speaks_), what);
   }
 
   std::string text() const {
     auto lines = std::vector<std::string>{};
     if (report_.event.amount > minor_units{}) lines.push_back(amount_line());
+    if (report_.event.paid > minor_units{}) {
+      lines.push_back(say("改签已补款 {}。", "{} was paid for the change.",
+                          local_money(report_.event.paid, report_.money, speaks_)));
+    }
+    for (auto const& leg : report_.affected) {
+      if (is_exchange(report_.event.kind) && has_route(leg)) {
+        lines.push_back(say("原车次：{}", "Before: {}", ride_text(leg.route.current())));
+      } else if (report_.event.kind == disruption_kind::schedule_changed && leg.route.changed) {
+        lines.push_back(say("购票时：{}", "Sold as: {}", ride_text(leg.route.sold)));
+      }
+    }
     lines.push_back(status_line());
     for (auto const& leg : report_.legs) {
       if (has_route(leg)) lines.push_back(leg_line(leg));
@@ -130,8 +177,9 @@ class disruption_writer {
     auto const amount = local_money(report_.event.amount, report_.money, speaks_);
     switch (report_.event.kind) {
       case disruption_kind::compensation_due:
-        return say("赔偿金额 {}，可用 Office 的购票账号或联系运营方申领。",
-                   "{} is due. Claim it with the office's buyer account, or ask the operator.",
+        return say("赔偿金额 {}，无需申领，最迟在该班次结束后退回付款方。",
+                   "{} is due. It goes to whoever paid, without a claim, by the time that the "
+                   "departure closes.",
                    amount);
       case disruption_kind::compensation_paid:
         return say("赔偿金额 {}。", "{} was paid.", amount);
@@ -160,22 +208,21 @@ class disruption_writer {
     return fmt::format("{} {}", is_english ? station.name_en : station.name, time);
   }
 
+  std::string ride_text(leg_facts const& runs) const {
+    return fmt::format("{} {} {} → {}", train_title(runs.numbers), travel_date(runs),
+                       stop_text(runs.from, time_in_leg(runs, runs.from)),
+                       stop_text(runs.to, time_in_leg(runs, runs.to)));
+  }
+
   std::string leg_line(party_leg const& leg) const {
     auto const& runs = leg.route.current();
     auto const& status = leg.route.status;
-    // The date is left out where it is that of the departure.
-    auto const time = [&](leg_end const& end, seconds shift) {
-      auto const full = stop_time_text(end, shift);
-      return full.starts_with(travel_date(runs)) ? full.substr(11) : full;
-    };
-    auto parts = std::vector{fmt::format(
-        "{} {} {} → {}", train_title(runs.numbers), travel_date(runs),
-        stop_text(runs.from, time(runs.from, {})), stop_text(runs.to, time(runs.to, {})))};
+    auto parts = std::vector{ride_text(runs)};
     if (status.cancelled) return say("{}，已停运", "{}, cancelled", parts.front());
     if (status.departure_shift() != seconds{0} || status.arrival_delay != seconds{0}) {
       parts.push_back(say("预计 {} 出发、{} 到达", "expected {} to {}",
-                          time(runs.from, status.departure_shift()),
-                          time(runs.to, status.arrival_delay)));
+                          time_in_leg(runs, runs.from, status.departure_shift()),
+                          time_in_leg(runs, runs.to, status.arrival_delay)));
     }
     if (!status.departure_platform.empty()) {
       parts.push_back(say("{} 站台", "platform {}", status.departure_platform));
@@ -229,10 +276,12 @@ boost::json::object disruption_details(disruption_report const& report, sale_nam
   if (event.kind == disruption_kind::delayed) {
     out["delayMinutes"] = std::chrono::ceil<std::chrono::minutes>(event.delay).count();
   }
-  if (event.amount > minor_units{}) {
-    out["amount"] = amount_text(event.amount, report.money);
-    out["currency"] = report.money.text();
+  if (auto const by = earlier_by(report); by > seconds{0}) {
+    out["earlierMinutes"] = std::chrono::ceil<std::chrono::minutes>(by).count();
   }
+  if (event.amount > minor_units{}) out["amount"] = amount_text(event.amount, report.money);
+  if (event.paid > minor_units{}) out["paid"] = amount_text(event.paid, report.money);
+  if (event.amount + event.paid > minor_units{}) out["currency"] = report.money.text();
   return out;
 }
 

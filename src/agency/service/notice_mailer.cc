@@ -1,7 +1,9 @@
 #include "agency/service/notice_mailer.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <exception>
 #include <optional>
 #include <string>
@@ -11,6 +13,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/notice_text.h"
 #include "agency/service/numbers.h"
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/notice_preferences.h"
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_directory.h"
@@ -24,6 +27,7 @@ namespace {
 constexpr auto kEmailsPerRun = std::size_t{100};
 constexpr auto kEmailInterval = std::chrono::minutes{5};  // for one user and kind
 constexpr auto kEmailStaleAfter = std::chrono::days{1};
+constexpr auto kOtherDisruptionsMax = std::uint64_t{20};
 
 std::string page_of_email(bureau::pending_email const& due, notice_text const& words) {
   if (due.newest.kind == bureau::notice_kind::disruption) {
@@ -31,6 +35,19 @@ std::string page_of_email(bureau::pending_email const& due, notice_text const& w
   }
   auto const is_of_one_task = due.notices == 1 && due.newest.task != task_id{};
   return is_of_one_task ? "tasks/" + api::cloud::text_of(due.newest.task) : "notifications";
+}
+
+// The titles of the disruptions before the newest that the email also stands for.
+std::string other_disruptions(api::agency_cloud& all,
+                              bureau::pending_email const& due,
+                              bool is_chinese) {
+  auto const newest = api::cloud::number_in(due.newest.subject);
+  if (due.newest.kind != bureau::notice_kind::disruption || due.notices < 2 || !newest) return {};
+  auto const others = all.tasks.disruptions().list(
+      due.user, "", {.before = *newest, .limit = std::min(due.notices - 1, kOtherDisruptionsMax)});
+  auto out = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
+  for (auto const& each : others.rows) out += "\n" + (is_chinese ? each.title_zh : each.title_en);
+  return out;
 }
 
 // Nothing if there is nobody to write to, or nothing to say any more.
@@ -48,11 +65,13 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
   }
   auto const is_chinese = profile->speaks == outbound::language::zh;
   auto const page = page_of_email(due, *words);
+  auto const details =
+      (is_chinese ? words->text_zh : words->text_en) + other_disruptions(all, due, is_chinese);
   auto out = outbound::letter{.to = profile->email,
                               .in = is_chinese ? language::zh : language::en,
                               .kind = outbound::letter_kind::agency_notice,
                               .facts = {{"title", is_chinese ? words->title_zh : words->title_en},
-                                        {"details", is_chinese ? words->text_zh : words->text_en},
+                                        {"details", details},
                                         {"link", all.with.site.get() + "/agency/" + page}}};
   if (due.notices > 1) {
     out.facts.emplace("more", std::to_string(due.notices - 1));

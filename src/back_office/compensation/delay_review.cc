@@ -167,6 +167,9 @@ bool delay_review::settle(std::vector<assessed_booking> bookings) {
       if (is_only_credit_due(journey) && !mail_.recipient_of(booking.owner())) {
         journey.terms.is_automatic = true;
       }
+      // An agent has no way to claim, and the money can only go to whoever paid.
+      if (mail_.is_sold_by_agency && mail_.is_sold_by_agency(booking.id()))
+        journey.terms.is_automatic = true;
       (is_paid_unasked(journey) ? to_pay : booking).late.push_back(std::move(journey));
     }
   }

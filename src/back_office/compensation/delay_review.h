@@ -31,6 +31,7 @@ class delay_review {
     std::function<std::vector<result<void>>(std::vector<outbound::letter>)> send;
     // Tells the agency that sold it, if any did, what is due. A repeat must do nothing.
     std::function<result<void>(assessed_booking const&, minor_units earned)> notify_agency = {};
+    std::function<bool(order_id booking)> is_sold_by_agency = {};
   };
 
   delay_review(claim_service& claims, mail_port mail) : claims_{claims}, mail_{std::move(mail)} {}

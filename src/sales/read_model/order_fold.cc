@@ -8,6 +8,7 @@
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "sales/event/agency_payment.h"
 #include "sales/event/tender_names.h"
 #include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
@@ -64,6 +65,15 @@ minor_units discounts_returned_next(std::span<event const> events) {
     sum += returned->amount;
   }
   return sum;
+}
+
+// A reseller who voids their own sale needs no notice of it. `e` is a tickets_refunded or a
+// card_refunded.
+bool is_by_paying_reseller(auto const& e) {
+  return std::ranges::any_of(e.refunded_to, [&](refund_part const& part) {
+    return is_agency_payment(part) && agency_kind_of(part.payment) == agency_payment_kind::sale &&
+           account_id{part.payment.high} == e.staff;
+  });
 }
 
 order_waitlisted waiting_of(order_record const& order) {
@@ -338,7 +348,7 @@ void order_fold::on(instant, order_ticketed const& e) {
 void order_fold::on(instant at, tickets_refunded const& e) {
   auto& order = add_refund(at, e, e.fee);
   remove_tickets(order, ticket_mask(e.tickets));
-  if (e.cause != refund_cause::asked) {
+  if (e.cause != refund_cause::asked && !is_by_paying_reseller(e)) {
     notify(order,
            {.at = at,
             .kind = e.cause == refund_cause::waived ? notice_kind::waived : notice_kind::refunded,
@@ -447,7 +457,7 @@ void order_fold::on(instant, card_issued const& e) {
 void order_fold::on(instant at, card_refunded const& e) {
   auto& order = add_refund(at, e, e.fee);
   order.status = order_status::refunded;
-  if (e.cause == refund_cause::waived && e.amount > minor_units{}) {
+  if (e.cause == refund_cause::waived && e.amount > minor_units{} && !is_by_paying_reseller(e)) {
     notify(order, {.at = at, .kind = notice_kind::waived, .amount = e.amount});
   }
 }

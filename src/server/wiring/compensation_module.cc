@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "agency/service/disruption_audience.h"
 #include "agency/service/disruption_feed.h"
 #include "notify/outbox/outbox.h"
 #include "notify/outbox/post_together.h"
@@ -42,7 +43,11 @@ compensation::delay_review::mail_port mail_port_of(notify_module& notify,
           [&notify](std::vector<outbound::letter> emails) {
             return outbound::post_together(*notify.mail(), std::move(emails));
           },
-          std::bind_front(notify_selling_agency, std::cref(agencies))};
+          std::bind_front(notify_selling_agency, std::cref(agencies)),
+          [&agencies](order_id booking) {
+            return agencies.state() != nullptr &&
+                   !agency::audiences_of(*agencies.state(), booking).empty();
+          }};
 }
 
 }  // namespace

@@ -84,6 +84,34 @@ TEST_F(disrupted_party, hears_what_holds_now_of_an_event_that_was_overtaken) {
   EXPECT_EQ(disruption_body(told).at("bookingStatus"), "ended");
 }
 
+TEST_F(disrupted_party, hears_the_old_time_of_a_train_that_leaves_earlier) {
+  for (auto const ticket : {2U, 3U}) {
+    auto& route = order_.routes[ticket];
+    route.changed.emplace(route.sold).from.at -= std::chrono::minutes{30};
+  }
+  auto const told = message(event_of(disruption_kind::schedule_changed)).value();
+  EXPECT_EQ(told.title_en, "PNR HX4R2T, G5 on 2026-11-25: schedule changed, leaves 30 min earlier");
+  EXPECT_THAT(told.text_en, HasSubstr("Sold as: G5 2026-11-25 Beijing 12:00 → Nanjing 15:00\n"));
+  EXPECT_EQ(disruption_body(told).at("earlierMinutes"), 30);
+}
+
+TEST_F(disrupted_party, hears_the_old_train_when_it_is_moved_to_an_earlier_one) {
+  order_.refunded = order_.changed = 0b1100;
+  auto const told = message(event_of(disruption_kind::moved)).value();
+  EXPECT_THAT(told.title_en, testing::EndsWith(" earlier"));
+  EXPECT_THAT(told.text_en, HasSubstr("Before: G5 2026-11-25 Beijing 12:00 → Nanjing 15:00\n"));
+  EXPECT_EQ(disruption_body(told).at("earlierMinutes"), 240);
+}
+
+TEST_F(disrupted_party, is_offered_no_free_refund_of_compensated_tickets) {
+  order_.routes[0].fee_free = order_.routes[1].fee_free = true;
+  auto const paid = event_of(disruption_kind::compensation_paid, 100);
+  order_.compensated = {{0, minor_units{100}}};
+  EXPECT_THAT(message(paid).value().text_en, HasSubstr("without a fee"));
+  order_.compensated.push_back({1, minor_units{100}});
+  EXPECT_THAT(message(paid).value().text_en, Not(HasSubstr("without a fee")));
+}
+
 TEST_F(disrupted_party, without_a_pnr_hears_of_every_kind_by_its_reference) {
   sale_.pnr.reset();
   for (auto kind = std::size_t{0}; kind < kEnumCount<disruption_kind>; ++kind) {

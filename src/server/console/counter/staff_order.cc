@@ -12,6 +12,7 @@
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "server/common/caller.h"
+#include "server/console/counter/agency_notices.h"
 #include "server/console/staff_access.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/order_access.h"
@@ -102,6 +103,8 @@ result<reply> submit_for_owner(request_context const& c,
   auto clerk = std::string{};
   append_hex(clerk, std::to_underlying(c.caller));
   key.action = clerk;
+  auto const is_refund = std::holds_alternative<refund_tickets>(command);
+  auto const asked_at = c.time.now();
   auto refunded = ticket_set{};
   if (auto const* const refund = std::get_if<refund_tickets>(&command)) {
     add_to(refunded, refund->booking_tickets);
@@ -113,6 +116,11 @@ result<reply> submit_for_owner(request_context const& c,
     if (!decided.replayed && each.order != decided.order.order) {
       record_staff_command(c.records, each.order, decided.seq, c.caller);
     }
+  }
+  if (is_refund) {
+    announce_staff_refund(c, decided, asked_at);
+  } else {
+    announce_staff_change(c, decided.order);
   }
   return decided;
 }

@@ -8,6 +8,7 @@
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/name_corrections.h"
+#include "server/console/counter/agency_notices.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/staff_access.h"
@@ -37,7 +38,9 @@ result<void> correct_passenger_name(request_context const& c,
   }
   auto const is_changed = TRY(c.accounts.corrections().correct(order.account, ticket.passenger,
                                                                order.booking(), body.name));
-  if (is_changed) record_correction(c.records, order.order, made);
+  if (!is_changed) return {};
+  record_correction(c.records, order.order, made);
+  announce_name_correction(c, order, ticket.passenger);
   return {};
 }
 
