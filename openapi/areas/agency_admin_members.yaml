@@ -113,7 +113,8 @@ operations:
     summary: Delete a user
     description: Erases the membership, API keys, schedules and task contents. An account from `addMember` is erased too; any other account
       stays. Tasks and ledger entries stay without the username. Refused while tasks are unfinished (`member_has_tasks`), the balance is not
-      zero (`member_has_funds`) or a shop order is open (`journeys_ahead`). Refused for one's own account (`own_account`) and for a user
+      zero (`member_has_funds`), a reseller's sale can still be used or refunded (`reseller_has_sales`)
+      or a shop order is open (`journeys_ahead`). Refused for one's own account (`own_account`) and for a user
       with a role, office or operation beyond the caller's (`more_privileged_account`).
     permission: {zh: 删除代理用户, en: Delete agency users, roles: [], scoped: true}
     queuePriority: money
@@ -363,7 +364,7 @@ schemas:
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
-        maxItems: 8
+        maxItems: 9
         x-unindexed: true
       granted:
         type: boolean
@@ -439,8 +440,8 @@ schemas:
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
-        description: All eight by default.
-        maxItems: 8
+        description: All by default.
+        maxItems: 9
         x-unindexed: true
       offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant., x-unindexed: true}
       administrator: {type: boolean, description: Also grants the role `administrator` within `scope`.}
@@ -455,7 +456,7 @@ schemas:
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
-        maxItems: 8
+        maxItems: 9
         x-unindexed: true
       offices: {type: array, maxItems: 200, items: {type: string}, description: Offices to grant., x-unindexed: true}
 

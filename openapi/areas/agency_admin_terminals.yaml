@@ -377,7 +377,7 @@ schemas:
         items:
           type: string
           enum: [query_av, book_pnr, extract_pnr, cancel_passenger, cancel_pnr, issue_ticket, extract_ticket_no, authorize_pnr, change_ticket]
-        maxItems: 8
+        maxItems: 9
         x-unindexed: true
       mode: {type: string, enum: [active, quiet, disabled]}
       simple:

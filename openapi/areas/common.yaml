@@ -525,6 +525,7 @@ schemas:
             report_mail_unavailable,
             member_has_funds,
             member_has_tasks,
+            reseller_has_sales,
             account_not_managed,
             task_ended,
             task_not_retryable,

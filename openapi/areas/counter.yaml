@@ -800,6 +800,14 @@ schemas:
             order_id: {type: string}
             amount: {$ref: Money}
       fees_for_voucher: {$ref: Money, description: "The booking's other fees, if any, less the vouchers that were issued for them."}
+      reseller:
+        type: object
+        x-name: BookingReseller
+        description: The reseller that sold the booking, if any. The passenger collects refunds of its payments there.
+        required: [name, order_ids]
+        properties:
+          name: {type: string, description: "Its company, or else its username."}
+          order_ids: {type: array, items: {type: string}, description: The orders that it paid for.}
       voidable_until: {type: [string, "null"], format: date-time, description: Null unless the caller may void the sale.}
       movements: {type: array, items: {$ref: CashMovement}}
       up_to_date:

@@ -48,7 +48,7 @@ operations:
   getOwnReseller:
     route: GET /api/v1/admin/counter/account
     summary: Get my terms and funds as a reseller
-    permission: {zh: 查看本代售点的账户, en: See one's own account as a reseller, roles: []}
+    permission: {zh: 查看本代售点的账户余额, en: See one's own account as a reseller, roles: []}
     audit: status_only
     responses:
       200: {description: The caller., schema: Reseller}
@@ -106,12 +106,13 @@ schemas:
 
   ResellerSale:
     type: object
-    required: [booking_id, reference, sold_at, paid, commission, commission_rate, disrupted, order]
+    required: [booking_id, reference, sold_at, paid, refunded, commission, commission_rate, disrupted, order]
     properties:
       booking_id: {type: string}
       reference: {type: string}
       sold_at: {type: string, format: date-time}
       paid: {$ref: Money, description: "What the reseller was charged for it, less refunds."}
+      refunded: {$ref: Money, description: "What has gone back to its account, whoever refunded it. The passenger collects it from the reseller."}
       commission: {$ref: Money, description: On `paid`.}
       commission_rate: *rate
       disrupted: {type: boolean, description: "The operator has moved or refunded it, or offers a free refund or change."}

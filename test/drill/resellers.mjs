@@ -7,6 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Clock, day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Agency, agencySettings, stationCodes, Terminal } from './agency-office.mjs'
 import { departureOn, order } from './client.mjs'
+import { Inbox } from './guest-mail.mjs'
 import { missingTexts } from './pdf-text.mjs'
 import { importLine, newFolder, removeFolder, Server } from './server.mjs'
 
@@ -30,9 +31,12 @@ class Operator {
   folder = newFolder('resellers')
   // Two months from now, so that no date depends on the day of the run.
   clock = new Clock(new Date(Date.now() + 62 * day).toISOString().slice(0, 8) + '10T02:00:00Z')
-  server = new Server(join(this.folder, 'data'), ...agencySettings)
   tokens = {}
   travellers = 0
+
+  constructor(inbox) {
+    this.server = new Server(join(this.folder, 'data'), ...agencySettings, ...inbox.flags())
+  }
 
   async start() {
     this.server.env = this.clock.environment()
@@ -192,6 +196,8 @@ async function disruption(check, operator) {
   check("and is in the kiosk's inbox", Boolean(notice))
   await operator.call('first', 'POST', `admin/bookings/${sold.order_id}/refunds`, { ticket_ids: [sold.tickets[0].ticket_id] })
   check('its refund reverses the sale', (await operator.balance('first')) === before + 18_500)
+  const { sales } = await operator.must('first', 'GET', 'admin/counter/account/sales')
+  check('and is listed as what the passenger collects', sales.map(({ refunded }) => refunded.amount).join() === `${price},0`, JSON.stringify(sales))
 }
 
 async function ownAndStaffRefunds(check, operator) {
@@ -254,6 +260,53 @@ async function pastRefunds(check, operator, payers) {
   }
 }
 
+async function emails(check, operator, inbox) {
+  const email = 'passenger@example.org'
+  await operator.pay('second', await operator.must('second', 'POST', 'admin/counter/orders', { ...(await operator.sale(5)), email, language: 'en' }))
+  await inbox.email(email, 1)
+  await operator.must('head', 'POST', `admin/departures/${await operator.departure(5)}/cancel`, { move_to: [await operator.departure(6)] })
+  const { text } = await inbox.email(email, 2)
+  check("the email of a move sends a kiosk's customer to the kiosk for a refund", text.includes('the agent who sold the tickets') && !text.includes('ticket office'), text)
+}
+
+/** Returns the sale that keeps the kiosk from being deleted. */
+async function openSale(check, operator) {
+  await operator.addKiosk('closing', { commission_rate: 0, credit_limit: 0, company: 'Closing Kiosk' })
+  await operator.must('head', 'POST', 'admin/agency/members/closing/funds', { kind: 'recharge', amount: '200', remark: 'Deposit' })
+  const sold = await operator.sell('closing', 1)
+  const { reseller } = await operator.must('head', 'GET', `admin/counter/orders/${sold.order_id}/cash`)
+  check('staff see who sold a booking', reseller?.name === 'Closing Kiosk' && reseller.order_ids.join() === sold.order_id, JSON.stringify(reseller))
+  const deleted = await operator.call('head', 'DELETE', 'admin/agency/members/closing')
+  check('a kiosk with a live ticket is not deleted', deleted.body?.code === 'reseller_has_sales', deleted.text)
+
+  const types = contract.components.schemas.NewAgencyMember.properties.types.items.enum
+  await operator.must('head', 'POST', 'admin/agency/members', { username: 'shop', password, types })
+  await operator.must('head', 'PUT', 'admin/resellers/shop', { commission_rate: 0, credit_limit: price })
+  const mistake = await operator.sell('shop')
+  const { grants } = await operator.must('head', 'GET', 'admin/grants')
+  await operator.must('head', 'DELETE', `admin/grants/${grants.find(({ username }) => username === 'shop').grant_id}`)
+  const erased = await operator.call('shop', 'POST', 'me/erasure', { username: 'shop', password, forfeit: true })
+  check('nor can it erase its account', erased.body?.code === 'reseller_has_sales', erased.text)
+  await operator.must('head', 'POST', `admin/orders/${mistake.order_id}/refunds`, { reason: 'other' })
+  await operator.funds('shop')
+  const refunded = await operator.call('head', 'DELETE', 'admin/agency/members/shop')
+  check('one whose sales are all refunded is deleted', refunded.status === 204, refunded.text)
+  return sold
+}
+
+async function deletedPayer(check, operator, { order_id: id }) {
+  await operator.must('head', 'DELETE', 'admin/agency/members/closing')
+  await operator.must('head', 'POST', `admin/orders/${id}/refunds`, { reason: 'other' })
+  const payouts = async () => {
+    await operator.must('head', 'GET', 'admin/resellers')
+    return (await operator.must('head', 'GET', 'admin/payouts')).payouts.filter(({ order_id: of }) => of === id)
+  }
+  const due = await payouts()
+  check("a later refund of a deleted kiosk's sale stays due", due.length === 1 && due[0].total.amount === price, JSON.stringify(due))
+  const settled = await operator.call('head', 'POST', `admin/payouts/${due[0]?.payout_id}/settle`, { reference: 'bank' })
+  check('until it is paid by hand', settled.status === 204 && (await payouts()).length === 0, settled.text)
+}
+
 async function refundsAndStatements(check, operator) {
   await operator.addKiosk('harbour', { commission_rate: 750, credit_limit: 1_000_000, company: 'Harbour Kiosk' })
   await operator.must('head', 'POST', 'admin/agency/members/harbour/funds', { kind: 'recharge', amount: '500', remark: '=Deposit' })
@@ -308,7 +361,8 @@ async function refundsAndStatements(check, operator) {
 }
 
 export async function drill(check) {
-  const operator = new Operator()
+  const inbox = await new Inbox().start()
+  const operator = new Operator(inbox)
   importLine(operator.folder, { seats: 100, code: stationCodes, files: { 'products.toml': products } })
   await operator.start()
   try {
@@ -318,7 +372,10 @@ export async function drill(check) {
     await disruption(check, operator)
     await ownAndStaffRefunds(check, operator)
     await revokedRole(check, operator)
+    await emails(check, operator, inbox)
+    const lastSale = await openSale(check, operator)
     await refundsAndStatements(check, operator)
+    await deletedPayer(check, operator, lastSale)
     if (!operator.server.database) await crashes(check, operator)
     await operator.stop()
     const { clean, out } = operator.server.verify()

@@ -13,6 +13,7 @@
 #include "agency/service/account_sales.h"
 #include "agency/service/cloud.h"
 #include "agency/service/ledger_currency.h"
+#include "agency/service/open_sales.h"
 #include "platform/base/await_result.h"
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
@@ -67,11 +68,11 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
   if (kind == agency_payment_kind::task) {
     task = all.tasks.tasks().find(agency::task_id{payout.payment.low});
     if (task && task->user != payer) task.reset();
-    // A task may have expired, but a stand-in for cash names no user.
-    if (!task && all.back.now()->members->find(payer) == nullptr) return {};
   } else if (!is_agency_payment(payout.method, payout.payment)) {
     return {};
   }
+  // Also true of a stand-in for cash, whose id is like a task's but names no user.
+  if (agency::is_payer_deleted(all, payout.payment)) return {};
   if (auto const ledger = agency::ledger_currency(all); payout.money != ledger) {
     log_foreign_refund(payout.money, ledger);
     return {};

@@ -7,6 +7,7 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/service/cloud.h"
 #include "agency/service/member_accounts.h"
+#include "agency/service/open_sales.h"
 #include "agency/tasks/top_up_records.h"
 #include "identity/accounts/customer_refusals.h"
 #include "platform/base/await_result.h"
@@ -19,6 +20,7 @@ result<void> check_settled(api::agency_cloud& service, account_id user) {
   if (std::ranges::any_of(open, [](auto const& count) { return count.second > 0; })) {
     return refuse(refusal_code::member_has_tasks);
   }
+  TRY(check_no_open_sales(service, user));
   // Read first: a top-up that is paid between the two reads then shows in the balance.
   auto const has_open_top_up = !service.tasks.top_ups().open(user).empty();
   auto const funds = service.tasks.money().balance(user);

@@ -12,7 +12,7 @@ struct agency_cloud;
 
 namespace chepiao::agency {
 
-// Refusals: member_has_tasks, member_has_funds, and as check_within_reach.
+// Refusals: member_has_tasks, reseller_has_sales, member_has_funds, and as check_within_reach.
 result<void> check_removal(api::agency_cloud&, offices::member const&, offices::editor const&);
 
 // Stops new tasks, and revokes the roles of an account that will be erased. The member stays

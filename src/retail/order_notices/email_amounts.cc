@@ -167,6 +167,20 @@ amount_rows booking_rows(draft const& d) {
   return out;
 }
 
+// Staff may have taken the payment for a change of what an agent sold.
+std::string counter_refund_route(draft const& d) {
+  auto at_counter = d.say("email.payment.at_counter", {{"reference", d.reference()}});
+  if (d.update.paid_by_agency == minor_units{}) return at_counter;
+  auto paid = minor_units{};
+  for (auto const& line : d.update.money) {
+    if (line.what == money_move::paid && line.method == payment_method::counter) {
+      paid += line.amount;
+    }
+  }
+  return d.say("email.payment.to_agency") +
+         (paid > d.update.paid_by_agency ? d.space() + at_counter : "");
+}
+
 // For what was not paid with vouchers.
 std::string payment_refund_route(draft const& d) {
   auto methods = std::set<payment_method>{};
@@ -181,7 +195,7 @@ std::string payment_refund_route(draft const& d) {
     return methods == std::set{payment_method::balance} ? d.say("email.payment.to_balance")
                                                         : d.say("email.payment.to_method");
   }
-  return d.say("email.payment.at_counter", {{"reference", d.reference()}}) +
+  return counter_refund_route(d) +
          (methods.size() > 1 ? d.space() + d.say("email.payment.online_part") : "");
 }
 

@@ -20,6 +20,7 @@
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
 #include "retail/watch/watch_party.h"
+#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/begun_payments.h"
 #include "sales/read_model/order_view.h"
 
@@ -266,6 +267,9 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   }
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
+    for (auto const& part : agency_payments_of(with.orders, booking)) {
+      update.paid_by_agency += part.amount;
+    }
     try {
       if (auto to = address(update); !to.empty()) {
         out.push_back({std::move(update), std::move(to)});

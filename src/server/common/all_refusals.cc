@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "agency/directory/member_refusals.h"
+#include "agency/directory/sale_refusals.h"
 #include "agency/directory/terminal_refusals.h"
 #include "back_office/counter/approval_refusals.h"
 #include "back_office/counter/refusals.h"
@@ -38,12 +39,12 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon,      kAccount,         kCustomer,      kStaffSignIn, kGuestCheckout,
-             kMember,      kTerminals,       kAbuse,         kFare,        kInventory,
-             kSales,       kCatalogVersions, kCatalogDrafts, kCounter,     kCounterSales,
-             kOrderNotes,  kPayment,         kReports,       kWatch,       kTaskActions,
-             kPromo,       kProducts,        kApi,           kFollower,    kDrivers,
-             kConnections, kApprovals,       kCompensation}) {
+             kCommon,       kAccount,     kCustomer,        kStaffSignIn,   kGuestCheckout,
+             kMember,       kOpenSales,   kTerminals,       kAbuse,         kFare,
+             kInventory,    kSales,       kCatalogVersions, kCatalogDrafts, kCounter,
+             kCounterSales, kOrderNotes,  kPayment,         kReports,       kWatch,
+             kTaskActions,  kPromo,       kProducts,        kApi,           kFollower,
+             kDrivers,      kConnections, kApprovals,       kCompensation}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

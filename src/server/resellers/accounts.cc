@@ -166,9 +166,11 @@ result<contract::ResellerSale> sale_json(request_context const& c,
   auto const postings = c.agencies->back.file.read(
       [&](sql::connection& db) { return offices::postings_of(db, first.customer); });
   auto paid = minor_units{};
+  auto refunded = minor_units{};
   auto commission = minor_units{};
   for (auto const& each : postings) {
     paid += each.amount;
+    if (!each.payout.empty()) refunded = refunded - each.amount;
     commission += each.commission;
   }
   auto const current = std::ranges::find(booking.orders.rbegin(), booking.orders.rend(),
@@ -178,6 +180,7 @@ result<contract::ResellerSale> sale_json(request_context const& c,
       .reference = to_text(reference_of(booking.id())),
       .sold_at = c.local(first.at),
       .paid = contract::money(paid, first.money),
+      .refunded = contract::money(refunded, first.money),
       .commission = contract::money(commission, first.money),
       .commission_rate = first.commission_rate,
       .disrupted = is_disrupted_sale(c, booking),

@@ -123,6 +123,7 @@ result<void> check_no_open_orders(request_context const& c, account_id account) 
     open = open || blocks_erasure(c.schedule, order, c.time.now());
   });
   if (open) return refuse(refusal_code::journeys_ahead);
+  if (c.agencies != nullptr) TRY(c.erasure.check_no_open_sales(account));
   // A provider's refund arrives without the account, but staff must know whom to pay.
   auto const dues =
       TRY(counter_dues(c.sales, [&](payout_view const& each) { return each.account == account; }));

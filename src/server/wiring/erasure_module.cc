@@ -7,6 +7,7 @@
 #include <spdlog/spdlog.h>
 
 #include "agency/service/account_erasure.h"
+#include "agency/service/open_sales.h"
 #include "back_office/order_notes/order_notes.h"
 #include "identity/accounts/identity.h"
 #include "notify/outbox/outbox.h"
@@ -37,7 +38,11 @@ erasure_module::erasure_module(module_environment const& env,
                                read_model_module& read_model)
     : hooks{.begin = [this](account_id who, std::string email) { begin(who, std::move(email)); },
             .erase_agency_data =
-                [this](account_id who) { agency::erase_account_data(*agencies_.state(), who); }},
+                [this](account_id who) { agency::erase_account_data(*agencies_.state(), who); },
+            .check_no_open_sales =
+                [this](account_id who) {
+                  return agency::check_no_open_sales(*agencies_.state(), who);
+                }},
       env_{env},
       accounts_{accounts},
       records_{back_office.records},

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/service/open_sales.h"
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/records/fee_vouchers.h"
@@ -257,6 +258,17 @@ bool may_offer_void(request_context const& c, order_view const& order) {
          !order.replaces && !order.waits_for && caller_may(c, "voidSale");
 }
 
+std::optional<contract::BookingReseller> reseller_json(request_context const& c,
+                                                       account_id customer) {
+  auto const seller =
+      c.agencies != nullptr ? agency::reseller_of(*c.agencies, customer) : std::nullopt;
+  if (!seller) return std::nullopt;
+  auto out = contract::BookingReseller();
+  out.name = seller->name;
+  for (auto const each : seller->orders) out.order_ids.emplace_back(to_text(each));
+  return out;
+}
+
 result<contract::OrderCash> get_order_cash(request_context const& c,
                                            contract::GetOrderCashQuery const& query) {
   auto const shown = TRY(orders_in_scope(c, query.scope));
@@ -272,6 +284,7 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
       out.movements.push_back(cash_movement_json(c, each, true));
     }
   }
+  out.reseller = reseller_json(c, order.account);
   out.taken = contract::money(cash.taken, order.money);
   out.paid_out = contract::money(cash.paid_out, order.money);
   out.due = contract::money(due[""], order.money);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "agency/service/ledger_currency.h"
+#include "agency/service/open_sales.h"
 #include "back_office/counter/cash_movements.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/reporting/reporting_store.h"
@@ -176,6 +177,7 @@ result<void> check_not_agency_funds(request_context const& c, payout_view const&
   if (due.method != payment_method::counter) return {};
   // Nothing is exchanged, so such a refund cannot be credited.
   if (c.agencies != nullptr && due.money != agency::ledger_currency(*c.agencies)) return {};
+  if (c.agencies != nullptr && agency::is_payer_deleted(*c.agencies, due.payment)) return {};
   if (!c.sums.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
   auto const in_drawer =
       c.sums.read([&](sql::connection& db) { return is_drawer_payment(db, due.payment); });

@@ -2,8 +2,9 @@
 // The end of a refund or change: the money to hand back, the printout, and the way out of the dialog.
 import { computed, onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Money } from '@/api/types'
-import { agencyFunds, shareName, type RefundShare } from '@/features/order/refundShare'
+import { agencyFunds, agencyShare, shareName, type RefundShare } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { CounterResult } from './api'
@@ -13,12 +14,16 @@ import { amountsText, tenderName } from './tenders'
 import { ignoreHeldEnter } from './useShortcuts'
 
 // `change` is that of the cash tendered for a dearer ticket.
-const { result } = defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: string; shares?: RefundShare[] }>()
+const { result, shares } = defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: string; shares?: RefundShare[] }>()
 defineEmits<{ done: [] }>()
 const done = useTemplateRef<ComponentPublicInstance>('done')
 const printer = useTemplateRef('printer')
 const hasPaidOut = computed(() => result.cash_paid_out.amount > 0 || result.tenders_paid_out.length > 0)
 const due = computed(() => amountsText(result.cash_due, result.tenders_due))
+const access = useAccessStore()
+// The operator pays a reseller back, and the reseller its passenger.
+const ownShare = computed(() => (access.isReseller ? agencyShare(shares) : undefined))
+const automaticShares = computed(() => shares?.filter((each) => each !== ownShare.value && (!each.tender || each.tender.code === agencyFunds)))
 
 onMounted(() => done.value?.$el.focus())
 </script>
@@ -35,7 +40,14 @@ onMounted(() => done.value?.$el.focus())
       <span class="font-medium">{{ tender.code === 'card' ? $t('c.counter.tender.backToCard') : $t('c.counter.tender.backAs', { tender: tenderName(tender) }) }}</span>
       <span class="text-3xl font-semibold text-rail-deep" :data-amount="`back-${tender.code}`">{{ money(amount) }}</span>
     </p>
-    <p v-for="(share, index) in shares?.filter(({ tender }) => !tender || tender.code === agencyFunds)" :key="index" class="flex items-baseline justify-between gap-4">
+    <div v-if="ownShare">
+      <p class="flex items-baseline justify-between gap-4">
+        <span class="font-medium">{{ $t('c.resellers.handOver') }}</span>
+        <span class="text-3xl font-semibold text-rail-deep" data-amount="hand-back">{{ money(ownShare.amount) }}</span>
+      </p>
+      <p class="text-muted">{{ $t('c.resellers.credited') }}</p>
+    </div>
+    <p v-for="(share, index) in automaticShares" :key="index" class="flex items-baseline justify-between gap-4">
       <span>{{ $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
       <span class="font-semibold">{{ money(share.amount) }}</span>
     </p>

@@ -39,6 +39,7 @@ const voidableUntil = computed(() => !props.onlyDue && cash.data?.voidable_until
 // Once a booking has left the engine, its fees can also go back as goodwill.
 const voucherFees = computed(() => !props.onlyDue && access.may('issueVoucher') && cash.data?.fees_for_voucher)
 const correctable = computed(() => recordedPayments((!props.onlyDue && access.may('correctTender') && cash.data?.movements) || []))
+const reseller = computed(() => (props.onlyDue ? undefined : cash.data?.reseller))
 const isCorrecting = ref(false)
 const issuesVoucher = ref(false)
 const isVoiding = ref(false)
@@ -63,13 +64,14 @@ function closeVoucher(): void {
   void cash.reload()
 }
 
-defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)) })
+defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)), reseller })
 </script>
 
 <template>
-  <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || voucherFees || voidableUntil" :heading="$t('c.counter.cash')">
+  <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || voucherFees || voidableUntil || reseller" :heading="$t('c.counter.cash')">
     <UiProblem :problem="cash.problem" :retry="cash.reload" />
     <div v-if="cash.data" class="space-y-3">
+      <p v-if="reseller" class="wrap-anywhere">{{ $t('c.resellers.soldBy', { name: reseller.name }) }}</p>
       <ul v-if="!onlyDue" class="space-y-1">
         <li v-for="movement in cash.data.movements" :key="movement.movement_id" class="flex justify-between gap-4">
           <span>{{ $t(`c.counter.kinds.${movement.kind}`) }} · {{ tenderName(movement.tender) }} <span class="block text-sm text-muted">{{ format.dateTime(movement.at) }}</span></span>

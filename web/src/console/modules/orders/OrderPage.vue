@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The whole booking of an order.
-import { ref, shallowRef } from 'vue'
+import { ref, shallowRef, useTemplateRef } from 'vue'
 import LateJourneys from '@/features/compensation/LateJourneys.vue'
 import { allTickets } from '@/features/itinerary/bookingTickets'
 import { useAccessStore } from '@/stores/access'
@@ -31,6 +31,7 @@ const { id } = defineProps<{ id: string }>()
 const access = useAccessStore()
 // Counts the changes made on this page.
 const version = ref(0)
+const cash = useTemplateRef('cash')
 const step = shallowRef<AfterSaleStep>()
 const booking = useResource((signal) => counterApi.booking(id, signal), { watch: version })
 const timeline = access.may('getOrderTimeline') ? useResource((signal) => ordersApi.timeline(id, signal), { watch: version }) : undefined
@@ -57,14 +58,14 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
           <BookingJourneys :booking="data" @open="step = $event" />
           <LateJourneys v-if="access.may('getAnyCompensation')" :booking="data" as-staff :read-only="!access.may('claimAnyCompensation')" @claimed="version++" />
           <OrderTickets v-if="allTickets(data).length" :booking="data" @changed="version++" />
-          <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" />
-          <OrderCash :booking="data" @paid-out="version++" @corrected="version++" />
+          <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" :reseller="cash?.reseller?.name" />
+          <OrderCash ref="cash" :booking="data" @paid-out="version++" @corrected="version++" />
           <OrderNotes v-if="access.may('listOrderNotes')" :order-id="data.booking_id" />
         </div>
         <div class="min-w-0 space-y-4">
           <OrderSummary :booking="data" :timeline="timeline?.data" @changed="version++" />
-          <BookingHistory :booking="data" />
-          <OrderTimeline v-if="timeline" :timeline="timeline" :references="data.orders.map(({ reference }) => reference)" />
+          <BookingHistory :booking="data" :reseller="cash?.reseller" />
+          <OrderTimeline v-if="timeline" :timeline="timeline" :reseller="cash?.reseller?.name" :references="data.orders.map(({ reference }) => reference)" />
         </div>
       </div>
       <AfterSaleDialogs v-model="step" :booking="data" :is-stale="booking.pending" @changed="version++" />

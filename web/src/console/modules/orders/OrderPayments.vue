@@ -8,8 +8,9 @@ import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import PageSection from '../../ui/PageSection.vue'
 import type { TimelineEntry } from './api'
+import { methodName } from './methodName'
 
-const { entries } = defineProps<{ entries: TimelineEntry[] }>()
+const { entries, reseller } = defineProps<{ entries: TimelineEntry[]; reseller?: string }>()
 
 const { t } = useI18n()
 const format = useFormat()
@@ -19,7 +20,7 @@ const signs: Partial<Record<TimelineEntry['kind'], number>> = { paid: 1, late_pa
 const rows = computed(() => entries.filter(({ kind, amount, other_order }) => signs[kind] && amount && !other_order))
 const columns = computed((): Column<TimelineEntry>[] => [
   { id: 'kind', header: t('c.orders.payments.what'), text: ({ kind }) => t(`c.orders.timeline.kinds.${kind}`) },
-  { id: 'method', header: t('c.orders.payments.method'), text: ({ method }) => method && t(`statement.methods.${method}`) },
+  { id: 'method', header: t('c.orders.payments.method'), text: ({ method }) => method && methodName(method, reseller, t) },
   { id: 'at', header: t('c.orders.payments.time'), secondary: true, text: ({ at }) => format.dateTime(at) },
   { id: 'amount', header: t('c.orders.payments.amount'), numeric: true, text: ({ kind, amount }) => amount && money({ ...amount, amount: amount.amount * (signs[kind] ?? 1) }) },
 ])

@@ -8,9 +8,10 @@ import type { Resource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import PageSection from '../../ui/PageSection.vue'
 import type { Timeline, TimelineEntry } from './api'
+import { methodName } from './methodName'
 import { orderPath } from './orderText'
 
-defineProps<{ timeline: Resource<Timeline>; references: string[] }>()
+const { reseller } = defineProps<{ timeline: Resource<Timeline>; references: string[]; reseller?: string }>()
 
 const { t } = useI18n()
 const format = useFormat()
@@ -21,7 +22,7 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
     tickets && t('c.orders.timeline.tickets', { numbers: tickets.map((id) => id.split('-')[1]).join(', ') }, tickets.length),
     amount && (returning.includes(kind) ? t('c.orders.timeline.back', { amount: money(amount) }) : money(amount)),
     fee && t('c.orders.timeline.fee', { amount: money(fee) }),
-    method && t(`statement.methods.${method}`),
+    method && methodName(method, reseller, t),
     delay && t(delay < 0 ? 'journey.early' : 'c.orders.timeline.delay', { delay: duration(Math.round(Math.abs(delay) / 60)) }),
     cause && t(`c.orders.timeline.${cause === 'waived' && fee?.amount ? 'partial' : cause}`),
     reason && t(`c.orders.waiver.reasons.${reason}`),

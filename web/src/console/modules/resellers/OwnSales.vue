@@ -43,6 +43,7 @@ const columns = computed((): Column<Sale>[] => [
         <OrderStatusTag :status="row.order.status" />
         <StatusTag v-if="row.disrupted" tone="warn">{{ t('c.resellers.disrupted') }}</StatusTag>
       </span>
+      <span v-if="row.refunded.amount" class="block text-sm">{{ t('c.resellers.refundedAmount', { amount: money(row.refunded) }) }}</span>
     </template>
   </DataTable>
 </template>

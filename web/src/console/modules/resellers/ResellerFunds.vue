@@ -1,6 +1,7 @@
 <script setup lang="ts">
-// What the signed-in reseller can still sell for.
+// What the signed-in reseller can still sell for, or that it is suspended.
 import { money } from '@/i18n/format'
+import UiNotice from '@/ui/UiNotice.vue'
 import { useResource } from '../../composables/useResource'
 import { resellerApi } from './api'
 
@@ -10,5 +11,6 @@ defineExpose({ reload: account.reload })
 </script>
 
 <template>
-  <RouterLink v-if="account.data" to="/reseller" class="link" data-amount="available">{{ $t('c.resellers.availableAmount', { amount: money(account.data.available) }) }}</RouterLink>
+  <UiNotice v-if="account.data?.active === false" tone="warn">{{ $t('c.resellers.suspendedText') }}</UiNotice>
+  <RouterLink v-else-if="account.data" to="/reseller" class="link" data-amount="available">{{ $t('c.resellers.availableAmount', { amount: money(account.data.available) }) }}</RouterLink>
 </template>
