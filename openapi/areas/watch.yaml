@@ -220,7 +220,8 @@ schemas:
       disruptions:
         type: array
         items: {$ref: WatchedDisruption}
-        description: Up to ten of its trains that are cancelled or at least five minutes late. Only while it is WATCHING, and absent without any.
+        description: Up to ten of its trains that are cancelled or at least five minutes late. Absent without any. Once the job has ended,
+          only the cancelled ones among those that it or its passengers had to do with.
       waitlist_order_id: {type: [string, "null"], description: "What it has on the waitlist: to be paid, or in the queue."}
       order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
       waitlist_order_status:
@@ -349,8 +350,8 @@ schemas:
         enum: [WAITING, ORDERED, PENDING, TICKETED]
         description: "WAITING: has nothing. ORDERED: by this job, which orders once for each passenger. PENDING: has an unpaid hold or a waitlist
           place in another order; if that lapses, the job looks again. TICKETED: by another order."
-      order_id: {type: string, description: "Absent while WAITING, and for a ticket that another account bought."}
-      order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
+      order_id: {type: string, description: "Absent for a ticket that another account bought, which the job cannot follow. With WAITING, the order that has lapsed since the job ended."}
+      order_status: {$ref: OrderStatus, description: The present status of this passenger's ticket in `order_id`. Only in the list of jobs.}
 
   WatchedDisruption:
     type: object

@@ -1,6 +1,7 @@
 #include "retail/watch/watch_party.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <set>
 
@@ -169,6 +170,33 @@ std::vector<watched_passenger> party_by(watch_job const& job,
     out[i] = kept ? *kept : find_ticket(who, options, orders);
   }
   return out;
+}
+
+order_status ticket_status(passenger_ref const& who,
+                           order_view const& order,
+                           std::span<order_view const> orders) {
+  auto const has_ticket = [&](order_view const& in, std::uint64_t among) {
+    for (auto i = std::size_t{0}; i < in.tickets.size(); ++i) {
+      if ((among >> i & 1U) != 0 && is_same_person(who, in.tickets[i])) {
+        return true;
+      }
+    }
+    return false;
+  };
+  if ((order.status != order_status::ticketed && order.status != order_status::changed) ||
+      has_ticket(order, ~order.refunded)) {
+    return order.status;
+  }
+  auto const replaces_it = [&](order_view const& each) {
+    return each.booking() == order.booking() && each.status == order_status::ticketed &&
+           has_ticket(each, ~each.refunded);
+  };
+  auto const is_too_old =
+      std::ranges::find(orders, order.order, &order_view::order) == orders.end();
+  return has_ticket(order, order.changed) &&
+                 (is_too_old || std::ranges::any_of(orders, replaces_it))
+             ? order_status::changed
+             : order_status::refunded;
 }
 
 bool is_on_departure(passenger_ref const& who,

@@ -32,6 +32,12 @@ std::vector<watched_passenger> party_by(watch_job const&,
                                         std::span<watch_option const>,
                                         std::span<order_view const> orders);
 
+// What has become of the passenger's ticket in an order, which may be for others too: `changed`
+// only while a later order has one. `orders` are the account's latest, if the order has changes.
+order_status ticket_status(passenger_ref const&,
+                           order_view const&,
+                           std::span<order_view const> orders);
+
 // Whether one of these orders has a valid ticket for the passenger anywhere on that departure.
 bool is_on_departure(passenger_ref const&, departure_id, std::span<order_view const> orders);
 

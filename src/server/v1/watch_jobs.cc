@@ -4,16 +4,21 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "contract/watch.h"
 #include "platform/base/await_result.h"
 #include "platform/text/ascii.h"
 #include "platform/text/json_text.h"
 #include "retail/watch/trip_search.h"
+#include "retail/watch/watch_disruptions.h"
+#include "retail/watch/watch_party.h"
 #include "retail/watch/watchman.h"
+#include "sales/availability/live_status.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/seat_wish.h"
+#include "sales/read_model/order_view.h"
 #include "server/common/caller.h"
 #include "server/common/place_lookup.h"
 #include "server/common/stretch.h"
@@ -172,6 +177,95 @@ async_result<new_watch_job> add_watch_job(request_context const& c,
       });
 }
 
+bool may_be_cancelled(free_counts const* counts, service const& run) {
+  return is_cancelled(counts, run, stop_index{}, stop_index{run.segments()}) ||
+         announced_status(counts, run) != nullptr;
+}
+
+// A job that has ended follows its trains no longer. These are the ones that it names.
+std::vector<disrupted_train> disruptions_now(request_context const& c, watch_job const& job) {
+  auto const& seats = c.inventory.seats();
+  auto named = std::vector<departure_id>{};
+  auto const add = [&](std::optional<departure_id> id) {
+    auto const* const run = id ? c.schedule.find(id->service) : nullptr;
+    if (run != nullptr && may_be_cancelled(seats.find(*id), *run)) named.push_back(*id);
+  };
+  std::ranges::for_each(job.progress.party, add, &watched_passenger::departure);
+  std::ranges::for_each(job.progress.trains, add, &disrupted_train::departure);
+  std::ranges::for_each(job.news, add, &watch_news::departure);
+  if (named.empty()) return {};  // saves the search
+  auto options = options_of(c.schedule, seats, c.catalog.limits, job.wish, job.created_at);
+  std::erase_if(options, [&](watch_option const& each) {
+    return std::ranges::find(named, each.first_ride().departure) == named.end();
+  });
+  return disruptions_of(c.schedule, seats, job.wish, options, job.created_at).trains;
+}
+
+// What the passengers of the caller's jobs have now. Blocks.
+class watched_tickets {
+ public:
+  explicit watched_tickets(request_context const& c) : c_{c} {}
+
+  std::optional<order_status> status_of(passenger_ref const& who, std::optional<order_id> id) {
+    auto stored = id ? c_.orders.find(*id) : std::nullopt;
+    if (!stored) return std::nullopt;
+    auto const order = view_of(*std::move(stored));
+    if (order.changed != 0 && latest_.empty()) {
+      for (auto& each : c_.orders.orders_of(c_.caller, "", kOrdersMax).orders) {
+        latest_.push_back(view_of(std::move(each)));
+      }
+    }
+    return ticket_status(who, order, latest_);
+  }
+
+ private:
+  static constexpr auto kOrdersMax = std::size_t{100};
+
+  request_context const& c_;
+  std::vector<order_view> latest_;
+};
+
+// What another order gives a passenger.
+watched_passenger::status party_status_by(order_status ticket) {
+  switch (ticket) {
+    case order_status::init:
+    case order_status::reserved:
+    case order_status::paid:
+      return watched_passenger::status::pending;
+    case order_status::ticketed:
+    case order_status::changed:
+      return watched_passenger::status::ticketed;
+    case order_status::cancelled:
+    case order_status::expired:
+    case order_status::refunded:
+      return watched_passenger::status::waiting;
+  }
+  std::unreachable();
+}
+
+// A job stores what it saw last, which is out of date once it has ended.
+contract::WatchJob present_job_json(request_context const& c,
+                                    watch_job job,
+                                    watched_tickets* tickets) {
+  auto const has_ended = job.state != watch_state::watching;
+  if (has_ended) job.progress.trains = disruptions_now(c, job);
+  auto statuses = std::vector<std::optional<contract::text>>{};
+  for (auto& who : job.progress.party) {
+    auto const ticket = tickets != nullptr
+                            ? tickets->status_of(job.wish.passengers.at(statuses.size()), who.order)
+                            : std::nullopt;
+    statuses.push_back(ticket ? std::optional<contract::text>{status_name(*ticket)} : std::nullopt);
+    if (ticket && has_ended && who.has != watched_passenger::status::ordered) {
+      who.has = party_status_by(*ticket);
+    }
+  }
+  auto out = watch_job_json(c.schedule, c.accounts, job);
+  for (auto i = std::size_t{0}; out.party && i < statuses.size(); ++i) {
+    out.party->at(i).order_status = statuses[i];
+  }
+  return out;
+}
+
 // The jobs are read first, so that the order store has every order that they name.
 result<contract::WatchJobs> list_watch_jobs(request_context const& c) {
   auto const jobs = c.watch.jobs_of(c.caller);
@@ -180,13 +274,11 @@ result<contract::WatchJobs> list_watch_jobs(request_context const& c) {
     auto const order = id && is_current ? c.orders.find(*id) : std::nullopt;
     return order ? std::optional<contract::text>{status_name(order->status)} : std::nullopt;
   };
+  auto tickets = watched_tickets{c};
   return contract::WatchJobs{contract::list_of(jobs, [&](watch_job const& job) {
-    auto out = watch_job_json(c.schedule, c.accounts, job);
+    auto out = present_job_json(c, job, is_current ? &tickets : nullptr);
     out.order_status = status_of(job.order);
     out.waitlist_order_status = status_of(job.waits.order);
-    for (auto i = std::size_t{0}; out.party && i < job.progress.party.size(); ++i) {
-      out.party->at(i).order_status = status_of(job.progress.party[i].order);
-    }
     return out;
   })};
 }

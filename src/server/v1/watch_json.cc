@@ -89,7 +89,7 @@ std::vector<contract::WatchedDisruption> watch_disruptions_json(timetable const&
   auto out = std::vector<contract::WatchedDisruption>{};
   for (auto const& train : job.progress.trains) {
     auto const* const run = schedule.find(train.departure.service);
-    if (run != nullptr && job.state == watch_state::watching) {
+    if (run != nullptr && (job.state == watch_state::watching || train.is_cancelled)) {
       out.push_back({.service = run->numbers.front(),
                      .date = train.departure.day,
                      .cancelled = train.is_cancelled,

@@ -85,6 +85,43 @@ TEST_F(watch_api, two_jobs_for_one_passenger_make_one_order) {
   EXPECT_EQ(parsed(client.get("/api/v1/orders", as(buyer))).at("orders").as_array().size(), 1U);
 }
 
+TEST_F(watch_api, an_ended_job_shows_refunds_and_the_cancellation_of_its_train) {
+  auto const pay = [&](std::string const& id) {
+    return client
+        .post("/api/v1/orders/" + id + "/payments", R"({"method":"sandbox"})", as(buyer, id))
+        .status;
+  };
+  auto const shown = [&](std::string const& path) {
+    return text_at(client.get("/api/v1/watch-jobs", as(buyer)), "/watch_jobs/0" + path);
+  };
+  ASSERT_EQ(add(job_body(R"(,"services":["G2"])"), "alone").status, 201);
+  ASSERT_EQ(pay(text_at(finished(), "/watch_jobs/0/order_id")), 200);
+  world.advance(seconds{1});
+  auto party = job_body(R"(,"services":["G2"])");
+  party.insert(party.find(passenger(1)) + passenger(1).size(),
+               "," + passenger(2) + "," + passenger(3));
+  ASSERT_EQ(add(party, "party").status, 201);
+  auto const order = text_at(finished(), "/watch_jobs/0/order_id");
+  ASSERT_EQ(pay(order), 200);
+  EXPECT_EQ(shown("/party/0/status"), "TICKETED");
+
+  auto const ticket =
+      text_at(client.get("/api/v1/orders/" + order, as(buyer)), "/tickets/0/ticket_id");
+  auto const refund = client.post("/api/v1/orders/" + order + "/refunds",
+                                  R"({"ticket_ids":[")" + ticket + "\"]}", as(buyer, "r"));
+  ASSERT_LT(refund.status, 300) << refund.body;
+  EXPECT_EQ(shown("/party/1/order_status"), "REFUNDED");
+  EXPECT_EQ(shown("/party/2/order_status"), "TICKETED");
+
+  auto const cancelled =
+      client.post("/api/v1/admin/departures/1-20261123/cancel", "{}", as(world.hire("staff"), "c"));
+  ASSERT_EQ(cancelled.status, 200) << cancelled.body;
+  EXPECT_EQ(shown("/party/0/status"), "WAITING");
+  EXPECT_EQ(shown("/party/0/order_status"), "REFUNDED");
+  EXPECT_EQ(shown("/disruptions/0/service"), "G2");
+  EXPECT_EQ(shown("/disruptions/0/cancelled"), "true");
+}
+
 TEST_F(watch_api, has_a_latest_arrival) {
   EXPECT_EQ(refusal_of(job_body(R"(,"arrives_by":"08:01")")), "not_served arrives_by");
   EXPECT_EQ(refusal_of(job_body(R"(,"arrives_by":"25:00")")), "invalid_field arrives_by");

@@ -38,6 +38,23 @@ it('names who is left after a partial order, and the trains that are late or can
   expect(view.text()).toMatch(/arriving by 18:00.*G1 on .* is 25 min late.*G3 on .* is cancelled/)
 })
 
+it('shows nobody with a ticket once the train of an ended job is cancelled', async () => {
+  vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob({
+    status: 'ORDERED', order_id: 'abc', order_status: 'CANCELLED',
+    party: [
+      { name: 'Ada', status: 'WAITING', order_id: 'own', order_status: 'REFUNDED' },
+      { name: 'Lin', status: 'ORDERED', order_id: 'abc', order_status: 'CANCELLED' },
+      { name: 'Tao', status: 'TICKETED' },
+    ],
+    disruptions: [{ service: 'G3', date: '2026-12-24', cancelled: true, delay_minutes: 0 }],
+  })])
+  const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
+  await flushPromises()
+  expect(view.find('article [role=status]').text()).toBe('Booking cancelled')
+  expect(view.findAll('[aria-label=Passengers] li').map((each) => each.text())).toEqual(['AdaRefunded', 'LinBooking cancelled', 'TaoHad a ticket from another account'])
+  expect(view.text()).toMatch(/G3 on .* is cancelled/)
+})
+
 it('shows a window across midnight and the numbers that match no train', async () => {
   const wish = { ...sampleWatchJob().wish, leaves_from: '22:00', leaves_until: '02:00' }
   vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob({ wish, unmatched_services: ['G77'] })])

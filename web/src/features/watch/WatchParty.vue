@@ -2,15 +2,17 @@
 // What each passenger of a job has. Left out while the job's status says it all.
 import { computed } from 'vue'
 import type { WatchJob } from '@/api/types'
-import type { WatchedPassenger } from './jobState'
+import { hasForeignTicket, type WatchedPassenger } from './jobState'
 
 const { job } = defineProps<{ job: WatchJob }>()
 
 const party = computed(() => job.party ?? [])
-const isShown = computed(() => party.value.some((each) => each.order_id !== (job.order_id ?? undefined) || each.status === 'TICKETED'))
+const isShown = computed(() => party.value.some((each) => each.order_id !== (job.order_id ?? undefined) || (each.order_id && each.order_status !== job.order_status) || each.status === 'TICKETED'))
 
-function textOf({ status, order_status: order }: WatchedPassenger): string {
-  if (status === 'ORDERED') return `watch.status.${order ?? status}`
+function textOf(who: WatchedPassenger): string {
+  const { status, order_status: order } = who
+  if (status === 'ORDERED' || (status === 'WAITING' && order)) return `watch.status.${order ?? status}`
+  if (hasForeignTicket(who)) return 'watch.party.foreign'
   return `watch.party.${status === 'WAITING' && job.status !== 'WATCHING' ? 'none' : status}`
 }
 </script>

@@ -8,13 +8,17 @@ export interface JobState {
 
 export type WatchedPassenger = NonNullable<WatchJob['party']>[number]
 
-const hasTicket = ({ status, order_status: order }: WatchedPassenger): boolean => status === 'TICKETED' || order === 'TICKETED' || order === 'CHANGED'
+// Another account bought it, so nobody here knows what has become of it.
+export const hasForeignTicket = ({ status, order_id: order }: WatchedPassenger): boolean => status === 'TICKETED' && !order
+
+const hasTicket = ({ status, order_status: order }: WatchedPassenger): boolean => (order ? order === 'TICKETED' || order === 'CHANGED' : status === 'TICKETED')
 
 // Where a job stands for its owner. Once it has an order for everybody, that is where the order stands.
 export function jobStateOf({ status, party, order_status: order, waitlist_order_status: waitlist }: WatchJob): JobState {
   if (order === 'RESERVED') return { name: order, tone: 'attention' }
   if (waitlist === 'INIT' || waitlist === 'PAID') return { name: waitlist, tone: 'attention' }
-  if (order && party && party.some(hasTicket) && !party.every(hasTicket)) return { name: 'PARTIAL', tone: 'attention' }
+  const known = party?.filter((each) => !hasForeignTicket(each)) ?? []
+  if (order && known.some(hasTicket) && !known.every(hasTicket)) return { name: 'PARTIAL', tone: 'attention' }
   if (order && status !== 'WATCHING') return { name: order, tone: order === 'TICKETED' ? 'good' : 'over' }
   // A stopped job keeps a place on the waitlist that was paid for.
   if (waitlist === 'TICKETED') return { name: waitlist, tone: 'good' }
