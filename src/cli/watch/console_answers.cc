@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 #include <boost/json.hpp>
@@ -79,10 +80,15 @@ bool asks_for_text(console_desk const& at, upstream::seen_account const& who) {
          last.front().text == who.why;
 }
 
-// Those who have no ticket, once somebody has one.
-json::array names_left(console_desk const& at, upstream::seen_job const& job) {
-  auto const rest = for_those_left(job.wish, upstream::job_party{job.wish, at.whose.records()});
-  return rest.people.size() == job.wish.people.size() ? json::array{} : names_in(rest);
+json::array names_json(upstream::wanted_journey const& job,
+                       std::vector<std::size_t> const& positions) {
+  return list_of(positions, [&](std::size_t each) { return json::string{job.people[each].name}; });
+}
+
+// Those who have no ticket, once somebody has had one.
+json::array names_left(upstream::wanted_journey const& job, upstream::job_party const& party) {
+  return party.left().size() == job.people.size() ? json::array{}
+                                                  : names_json(job, party.without_ticket());
 }
 
 // `write` gets the jobs' files.
@@ -131,6 +137,7 @@ http::response page_jobs(console_desk& at, http::request const&) {
   auto const files = at.whose.files();
   return told_console(list_of(at.whose.jobs(), [&](upstream::seen_job const& job) {
     auto const& wish = job.wish;
+    auto const party = upstream::job_party{wish, at.whose.records()};
     auto const way = [](auto const& each) {
       return json::object{{"from", each.from}, {"to", each.to}};
     };
@@ -150,7 +157,8 @@ http::response page_jobs(console_desk& at, http::request const&) {
         {"days", days_of(wish)},
         {"ways", list_of(wish.ways, way)},
         {"people", names_in(wish)},
-        {"left", names_left(at, job)},
+        {"left", names_left(wish, party)},
+        {"gone", names_json(wish, party.gone())},
         {"classes", list_of(wish.classes, seat_words)},
         {"trains", list_of(wish.trains)},
         {"leaves_from", wish.leaves_from},

@@ -1,6 +1,7 @@
 #include "cli/watch/job_party.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +13,17 @@
 #include "platform/text/scan.h"
 
 namespace chepiao::upstream {
+namespace {
+
+// "1, 3" for the first and the third.
+std::string numbers_text(std::vector<std::size_t> positions, std::string_view separator) {
+  for (auto& each : positions) {
+    ++each;
+  }
+  return fmt::format("{}", fmt::join(positions, separator));
+}
+
+}  // namespace
 
 job_party::job_party(wanted_journey const& job, assistant_records const& records) {
   auto failed = boost::json::error_code{};
@@ -27,7 +39,8 @@ job_party::job_party(wanted_journey const& job, assistant_records const& records
               .order = stringified_at(*known, "order"),
               .train = stringified_at(*known, "train"),
               .leaves = stringified_at(*known, "leaves"),
-              .place = stringified_at(*known, "place")};
+              .place = stringified_at(*known, "place"),
+              .is_gone = stringified_at(*known, "gone") == "1"};
     }
   }
 }
@@ -40,7 +53,8 @@ std::string job_party::encode() const {
                                         {"order", each.order},
                                         {"train", each.train},
                                         {"leaves", each.leaves},
-                                        {"place", each.place}};
+                                        {"place", each.place},
+                                        {"gone", each.is_gone ? "1" : "0"}};
   }
   return boost::json::serialize(out);
 }
@@ -52,6 +66,22 @@ std::vector<std::size_t> job_party::left() const {
       out.push_back(i);
     }
   }
+  return out;
+}
+
+std::vector<std::size_t> job_party::gone() const {
+  auto out = std::vector<std::size_t>{};
+  for (auto i = std::size_t{0}; i < seats_.size(); ++i) {
+    if (seats_[i].is_gone) {
+      out.push_back(i);
+    }
+  }
+  return out;
+}
+
+std::vector<std::size_t> job_party::without_ticket() const {
+  auto out = std::vector<std::size_t>{};
+  std::ranges::merge(left(), gone(), std::back_inserter(out));
   return out;
 }
 
@@ -94,14 +124,16 @@ std::string names_at(wanted_journey const& job, std::vector<std::size_t> const& 
 }
 
 std::string those_left_message(job_party const& party) {
-  auto numbers = party.left();
-  for (auto& each : numbers) {
-    ++each;
+  auto const all = party.without_ticket();
+  auto zh = fmt::format("第 {} 位乘车人还没有票", numbers_text(all, "、"));
+  auto en = fmt::format("{} {} still {} no ticket", all.size() == 1 ? "passenger" : "passengers",
+                        numbers_text(all, ", "), all.size() == 1 ? "has" : "have");
+  if (auto const gone = party.gone(); !gone.empty()) {
+    zh += fmt::format("；第 {} 位的订单已失效，本任务不会再次为其下单", numbers_text(gone, "、"));
+    en += fmt::format("; this job has ordered for {} once, and does not order again",
+                      numbers_text(gone, ", "));
   }
-  return coded_message(
-      "passengers_left", fmt::format("继续为第 {} 位乘车人抢票", fmt::join(numbers, "、")),
-      fmt::format("{} {} still {} no ticket", numbers.size() == 1 ? "passenger" : "passengers",
-                  fmt::join(numbers, ", "), numbers.size() == 1 ? "has" : "have"));
+  return coded_message("passengers_left", zh, en);
 }
 
 }  // namespace chepiao::upstream

@@ -26,6 +26,7 @@ class job_party {
     std::string train = {};   // its number, as the order lists it
     std::string leaves = {};  // 2026-12-24 09:00
     std::string place = {};   // the job's place on the waitlist then, which includes this passenger
+    bool is_gone = false;     // the job's own order has lapsed or was refunded
   };
 
   job_party(wanted_journey const&, assistant_records const&);
@@ -34,6 +35,10 @@ class job_party {
   std::vector<seat> const& seats() const { return seats_; }
   // The positions of those who have nothing.
   std::vector<std::size_t> left() const;
+  // The positions of those whose order by this job is gone; it does not order for them again.
+  std::vector<std::size_t> gone() const;
+  // Both of these.
+  std::vector<std::size_t> without_ticket() const;
   bool has(status) const;
   // An unpaid order may lapse, so a job that has ordered for the others waits for its payment.
   bool is_served() const;
@@ -53,7 +58,7 @@ class job_party {
 wanted_journey for_those_left(wanted_journey const&, job_party const&);
 // "张三、李四"
 std::string names_at(wanted_journey const&, std::vector<std::size_t> const& positions);
-// A log message that names by position whom the job goes on for.
+// A log message that names by position who has no ticket.
 std::string those_left_message(job_party const&);
 
 }  // namespace chepiao::upstream

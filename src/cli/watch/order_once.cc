@@ -34,8 +34,9 @@ std::string cancellation_message(std::string_view code,
                                  bool is_cancelled) {
   return coded_message(
       code, fmt::format("{}，{}", zh, is_cancelled ? "已取消" : "未能自动取消，请手动取消"),
-      fmt::format("{}; {}", en,
-                  is_cancelled ? "it was cancelled" : "it could not be cancelled, so please do so"));
+      fmt::format(
+          "{}; {}", en,
+          is_cancelled ? "it was cancelled" : "it could not be cancelled, so please do so"));
 }
 
 }  // namespace
@@ -59,10 +60,10 @@ bool order_once::may_ask(std::map<std::string, std::string> const& names) {
   if (has_outdated_place(known)) {
     tidy_up();
   }
-  auto const may_change = !known.waiting.empty() || party().has(job_party::status::pending) ||
-                          party().has(job_party::status::ticketed);
-  auto const is_fresh =
-      read_at_ && missing_.empty() && (!may_change || now < *read_at_ + kBetweenReadings);
+  auto const may_change =
+      !known.waiting.empty() || party().left().size() < with_.wish.people.size();
+  auto const is_fresh = read_at_ && missing_.empty() && unlisted_.empty() &&
+                        (!may_change || now < *read_at_ + kBetweenReadings);
   return ((is_fresh && known.asked.empty()) || read_orders(with_.so_far())) &&
          !party().left().empty();
 }
@@ -165,6 +166,7 @@ bool order_once::read_orders(job_record const& known) {
   auto const takes_all = [this](auto const& each) {
     return take_all_found(*each.first, each.second);
   };
+  follow_own(listed, read.size() == accounts.size());
   if (!follow_others(listed, read.size() == accounts.size()) || party().is_served() ||
       !std::ranges::all_of(read, takes_all)) {
     return false;
@@ -332,10 +334,9 @@ bool order_once::is_one_too_many(signed_account& account, own_order const& own) 
       account.act<void>([&](wire_session& as) { return cancel_order(as, number, with_.waiting); });
   troubles_.insist(
       {gone ? trouble_kind::refused : gone.error().what,
-       cancellation_message("duplicate_order",
-                            fmt::format("订单 {} 与订单 {} 重复", number, other->number),
-                            fmt::format("Order {} duplicates order {}", number, other->number),
-                            gone.has_value())});
+       cancellation_message(
+           "duplicate_order", fmt::format("订单 {} 与订单 {} 重复", number, other->number),
+           fmt::format("Order {} duplicates order {}", number, other->number), gone.has_value())});
   if (gone) {
     with_.records.end_asking(with_.wish.name);
   }
@@ -353,7 +354,8 @@ void order_once::give_back(signed_account& account,
   auto const gone = account.act<void>(
       [&](wire_session& as) { return cancel_order(as, part.number, with_.waiting); });
   auto const held = cancellation_message(
-      "partial_order", fmt::format("订单 {} 只包含 {} 中的 {}", part.number, asked, rides_text(part)),
+      "partial_order",
+      fmt::format("订单 {} 只包含 {} 中的 {}", part.number, asked, rides_text(part)),
       fmt::format("Order {} holds only {} of {}", part.number, rides_text(part), asked),
       gone.has_value());
   if (gone) {

@@ -97,6 +97,7 @@ class order_once {
   bool may_be_holder(std::size_t position, own_passenger const&) const;
   std::vector<std::size_t> served_by(own_order const&) const;
   bool is_for_them(own_order const&) const;
+  void follow_own(std::vector<own_order> const& listed, bool is_complete);
   bool follow_others(std::vector<own_order> const& listed, bool is_complete);
   bool has_outdated_place(job_record const&) const;
   void store_party(job_party const&, bool ends_asking);
@@ -115,6 +116,7 @@ class order_once {
   instant all_read_at_{};                      // those of all that are signed in
   std::vector<own_order> theirs_;              // of that reading
   std::set<std::string> missing_;              // others' orders that the last reading did not list
+  std::set<std::size_t> unlisted_;             // likewise the passengers of the job's own
   std::set<service_day> ruled_out_;
   bool has_sold_a_part_ = false;
   bool is_part_told_ = false;  // that it could not be given back

@@ -81,6 +81,36 @@ bool order_once::is_for_them(own_order const& order) const {
                               [&](std::string const& old) { return belongs_to(order, old); });
 }
 
+// Only so that the owner knows who has no ticket: a refund may be their own decision, which a
+// server does not say. As in follow_others(), one reading without the order proves nothing.
+void order_once::follow_own(std::vector<own_order> const& listed, bool is_complete) {
+  auto now = party();
+  auto const before = now.gone();
+  auto const was_unlisted = std::exchange(unlisted_, {});
+  for (auto i = std::size_t{0}; i < now.seats().size(); ++i) {
+    auto& seat = now.seats()[i];
+    auto const holds = [&](own_order const& each) {
+      return (belongs_to(each, seat.order) || is_wanted(each)) &&
+             std::ranges::any_of(each.passengers,
+                                 [&](own_passenger const& who) { return may_be_holder(i, who); });
+    };
+    if (seat.has != party_status::ordered || std::ranges::any_of(listed, holds)) {
+      seat.is_gone = false;
+    } else if (is_complete && moment_of_text(seat.leaves) > with_.line.now_there()) {
+      seat.is_gone = seat.is_gone || was_unlisted.contains(i);
+      if (!seat.is_gone) {
+        unlisted_.insert(i);
+      }
+    }
+  }
+  if (now.gone() != before) {
+    store_party(now, false);
+    if (!now.without_ticket().empty()) {
+      with_.note(log_line::step::begun, those_left_message(now));
+    }
+  }
+}
+
 // Others' orders are paid, lapse or are refunded. One that is being paid may be in neither list for
 // a moment, and one whose train has left is in none. False: it is too soon to say.
 bool order_once::follow_others(std::vector<own_order> const& listed, bool is_complete) {

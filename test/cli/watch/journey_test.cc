@@ -695,6 +695,24 @@ TEST_F(journey_of_two, does_not_order_again_when_its_own_hold_expires) {
   EXPECT_EQ(ordered_for(), "李四");
 }
 
+TEST_F(journey_of_two, names_whose_ticket_was_refunded_and_buys_no_second) {
+  wish.fewest = 1;
+  host.seats = 1;
+  EXPECT_TRUE(looks());
+  host.orders.front().is_paid = true;
+  host.seats = 0;
+  waiting.wait(seconds{61});
+  EXPECT_TRUE(looks(2));
+  EXPECT_FALSE(has_logged("does not order again"));
+  host.orders.clear();
+  waiting.wait(seconds{61});
+  EXPECT_TRUE(looks(3));
+  EXPECT_TRUE(has_logged("passengers 1, 2 still have no ticket; this job has ordered for 1 once"));
+  host.seats = 5;
+  EXPECT_FALSE(looks(3));
+  EXPECT_EQ(ordered_for(), "李四");
+}
+
 TEST_F(journey_of_two, is_for_both_again_when_another_hold_expires) {
   host.orders.push_back({.number = "E9", .day = "2026-11-30"});
   EXPECT_TRUE(looks());

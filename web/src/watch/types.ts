@@ -88,6 +88,8 @@ export interface Job {
   people: string[]
   // Those without a ticket, once somebody has one.
   left: string[]
+  // Those of them whose order by this job has lapsed or was refunded.
+  gone: string[]
   classes: Localized[]
   wish: JobSettings
   can_change: boolean

@@ -75,6 +75,7 @@ export default {
     },
     arrivingBy: 'arriving by {time}',
     left: 'No ticket yet: {names}',
+    gone: 'The order for {names} has expired, or was cancelled or refunded. This job does not order for them again.',
     action: {
       takeOver: 'Move and edit',
       keep: 'Stop searching',

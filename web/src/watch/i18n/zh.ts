@@ -75,6 +75,7 @@ export default {
     },
     arrivingBy: '{time} 前到达',
     left: '尚无车票：{names}',
+    gone: '{names}的订单已超时、取消或退票，本任务不会再次为其下单。',
     action: {
       takeOver: '移出并编辑',
       keep: '不再寻找',

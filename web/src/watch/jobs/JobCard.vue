@@ -47,6 +47,7 @@ const details = computed(() => {
       <p v-if="job.state !== 'ordered' || job.is_upgrading || !order?.orders.length" class="mt-1 text-muted">{{ details }}</p>
     </div>
     <p v-if="job.left.length" class="font-medium text-warn">{{ $t('w.jobs.left', { names: job.left.join($t('w.app.listSeparator')) }) }}</p>
+    <p v-if="job.gone.length">{{ $t('w.jobs.gone', { names: job.gone.join($t('w.app.listSeparator')) }) }}</p>
     <p v-if="lastLine" class="text-[0.95rem]">
       <LocalTime :at="lastLine.at" class="me-2 text-muted" />
       <LogText :line="lastLine" />
