@@ -339,7 +339,7 @@ routine:
   listAnyOrders: {en: "{view/viewed} the order list", zh: "查看订单列表"}
   listCustomers: {en: "{view/viewed} the customer list", zh: "查看客户列表"}
   getCustomer: {en: "{view/viewed} the customer {path.0:account}", zh: "查看客户 {path.0:account}"}
-  getOwnReseller: {en: "{view/viewed} their reseller's account", zh: "查看本代售点的账户"}
+  getOwnReseller: {en: "{view/viewed} their reseller's account", zh: "查看本代售点的账户余额"}
   listOwnResellerSales: {en: "{view/viewed} their sales as a reseller", zh: "查看本代售点的销售"}
   getOwnStatement: {en: "{view/viewed} their statement", zh: "查看本代售点的对账单"}
   listOwnShifts: {en: "{view/viewed} their own shifts", zh: "查看自己的当班记录"}

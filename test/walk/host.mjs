@@ -117,6 +117,8 @@ export function pnrMismatch(booking, { tally }) {
   const issued = view.orders.flatMap(({ tickets }) => tickets).filter(({ status }) => ['TICKETED', 'CHANGED', 'REFUNDED'].includes(status))
   const own = (id) => booking.tickets.find((ticket) => ticket.id === id)
   const liveIn = (segment) => segment.ticket_ids.map(own).filter((ticket) => ticket.status === 'TICKETED')
+  // A cancelled train has no expected time.
+  const timeOf = (segment, ticket) => (segment.train_status !== 'cancelled' ? Date.parse(segment.expected_departs_at ?? segment.departs_at) : !tally.carries(ticket) && ticket.expected)
   const name = (text) => text.replace('/', ' ')
   const pairs = {
     status: [[shown.status], [live.length > 0 ? 'TICKETED' : 'REFUNDED']],
@@ -126,7 +128,7 @@ export function pnrMismatch(booking, { tally }) {
     ],
     segments: [
       shown.journeys.flatMap((segment) => liveIn(segment).map((ticket) =>
-        [ticket.id, segment.train, segment.from, segment.to, ticket.lap || segment.product, Date.parse(segment.expected_departs_at ?? segment.departs_at)])),
+        [ticket.id, segment.train, segment.from, segment.to, ticket.lap || segment.product, timeOf(segment, ticket)])),
       live.map((ticket) => [ticket.id, ticket.service, ticket.from, ticket.to, ticket.lap || ticket.fare, ticket.expected]),
     ],
     seats: [shown.journeys.flatMap(({ seats }) => seats.filter((seat) => seat.includes('/')).map((seat) => seat.split('/')[1])), live.flatMap(({ seat }) => seat || [])],

@@ -112,7 +112,7 @@ void agency_service::stop() {
   rooms_->mailer.stop();
   rooms_->tasks.stop();
   rooms_->disruptions.stop();  // it may have been waiting for the task service
-  rooms_->desk.stop();  // its handlers use modules that stop before this one is closed
+  rooms_->desk.stop();         // its handlers use modules that stop before this one is closed
   rooms_->tracer.stop();
   write_traces(*rooms_);
 }

@@ -153,17 +153,17 @@ disruption disruption_of(notice const& what) {
           .delay = what.delay};
 }
 
-std::optional<disruption_report> report_disruption(disruption const& event,
+std::optional<disruption_report> report_disruption(disruption const& what,
                                                    stored_booking const& booking,
                                                    std::span<passenger_id const> only) {
-  auto const order = std::ranges::find(booking.orders, event.order, &stored_order::order);
+  auto const order = std::ranges::find(booking.orders, what.order, &stored_order::order);
   if (order == booking.orders.end()) return std::nullopt;
-  if (event.passenger && !only.empty() && std::ranges::count(only, *event.passenger) == 0) {
+  if (what.passenger && !only.empty() && std::ranges::count(only, *what.passenger) == 0) {
     return std::nullopt;
   }
-  auto affected = affected_legs(event.kind, *order, only);
+  auto affected = affected_legs(what.kind, *order, only);
   if (!affected) return std::nullopt;
-  auto out = disruption_report{.event = event,
+  auto out = disruption_report{.event = what,
                                .money = order->money,
                                .affected = *std::move(affected),
                                .status = party_status::ended,

@@ -30,8 +30,8 @@ constexpr auto kFeedInterval = milliseconds{200};
 constexpr auto kFeedRetry = milliseconds{1'000};
 
 // Empty for what the notice log has, from which the host fills its queues.
-std::string direct_queue_reason(disruption const& event) {
-  switch (event.kind) {
+std::string direct_queue_reason(disruption const& what) {
+  switch (what.kind) {
     case disruption_kind::compensation_due:
       return "DELAY COMPENSATION DUE";
     case disruption_kind::compensation_paid:
@@ -41,7 +41,7 @@ std::string direct_queue_reason(disruption const& event) {
     case disruption_kind::name_corrected:
       return "NAME CORRECTED BY STAFF";
     default:
-      return event.staff == account_id{} ? "" : "REFUNDED BY STAFF";
+      return what.staff == account_id{} ? "" : "REFUNDED BY STAFF";
   }
 }
 
@@ -52,9 +52,9 @@ class disruption_batch {
   explicit disruption_batch(api::agency_cloud& service) : service_{service} {}
 
   // A damaged record must not hold up everybody else's messages.
-  void add(disruption const& event) {
+  void add(disruption const& what) {
     try {
-      collect(event);
+      collect(what);
     } catch (corrupt_bytes const& e) {
       report_failure("reading a disrupted booking", e);
     }
@@ -79,30 +79,30 @@ class disruption_batch {
   }
 
  private:
-  void collect(disruption const& event) {
-    auto const order = service_.with.orders.find(event.order);
+  void collect(disruption const& what) {
+    auto const order = service_.with.orders.find(what.order);
     if (!order) return;
     auto const audiences = audiences_of(service_, order->booking);
     if (audiences.empty()) return;
-    if (audiences.front().sale.pnr) queue(event, *order);
-    auto const booking = service_.with.orders.find_booking(event.order).value();
+    if (audiences.front().sale.pnr) queue(what, *order);
+    auto const booking = service_.with.orders.find_booking(what.order).value();
     for (auto const& each : audiences) {
-      auto const report = report_disruption(event, booking, each.passengers);
+      auto const report = report_disruption(what, booking, each.passengers);
       if (!report) continue;
       auto row = disruption_message(*report, each.sale);
       for (auto const user : each.users) {
-        if (user == event.staff) continue;
+        if (user == what.staff) continue;
         row.user = user;
-        deliveries_.push_back({event.source, row, callback_of(user)});
+        deliveries_.push_back({what.source, row, callback_of(user)});
       }
     }
   }
 
-  void queue(disruption const& event, stored_order const& order) {
-    if (auto const why = direct_queue_reason(event); why.empty()) {
+  void queue(disruption const& what, stored_order const& order) {
+    if (auto const why = direct_queue_reason(what); why.empty()) {
       buyers_.insert(order.account);
     } else {
-      service_.host_sessions.queue_refund_news(order.booking, event.at, why);
+      service_.host_sessions.queue_refund_news(order.booking, what.at, why);
     }
   }
 
@@ -228,9 +228,9 @@ void disruption_feed::stop() {
   impl_->worker.stop();
 }
 
-result<void> announce_disruption(api::agency_cloud& service, disruption const& event) {
+result<void> announce_disruption(api::agency_cloud& service, disruption const& what) {
   auto batch = disruption_batch{service};
-  batch.add(event);
+  batch.add(what);
   return batch.deliver(std::nullopt);
 }
 

@@ -34,7 +34,8 @@ inline constexpr auto kCounter = std::to_array<refusal_row>({
      "You cannot correct a payment that you took. Ask a colleague"},
     {"reseller_suspended", 403, "您的售票已被暂停，请联系运营方。退票不受影响",
      "Your sales are suspended. Ask the operator. You can still refund"},
-    {"paid_from_agency_funds", 409, "这笔票款由代理的账户支付，退款会自动退回该账户，不能另行支付",
+    {"paid_from_agency_funds", 409,
+     "这笔票款由代理的账户余额支付，退款会自动原路退回，不能另行支付",
      "An agency's funds paid for this, and the refund goes back to them by itself. It cannot be "
      "paid out in another way"},
 });

@@ -27,7 +27,7 @@ inline std::string_view public_code(counter_tender const& tender) {
 inline std::string_view tender_title(counter_tender const& tender, bool is_chinese) {
   if (tender.is_cash()) return is_chinese ? "现金" : "Cash";
   if (tender.code == kCardCode) return is_chinese ? "银行卡" : "Card";
-  if (tender.code == kAgencyFundsCode) return is_chinese ? "代理账户" : "Agency account";
+  if (tender.code == kAgencyFundsCode) return is_chinese ? "代理账户余额" : "Agency account";
   return tender.name.empty() ? tender.code : tender.name;
 }
 

@@ -94,18 +94,17 @@ result<contract::ExtraOffers> list_extras(public_context const& c,
   auto out = contract::ExtraOffers{};
   for (auto const& offer : extra_offers(at, leg, TRY(standard_fare(at, leg, stops, {})))) {
     auto const& each = *offer.extra;
-    out.extras.push_back({.code = each.name.code,
-                          .name = each.name.name_zh,
-                          .name_en = each.name.name_en,
-                          .category = category_name(each.category),
-                          .description = each.description_zh,
-                          .description_en = each.description_en,
-                          .price = contract::money(offer.price, schedule.money),
-                          .per_ticket_max = each.per_ticket_max,
-                          .passenger_types = passenger_types_json(each),
-                          .available = offer.left.transform([](int left) {
-                            return contract::integer{left};
-                          })});
+    out.extras.push_back(
+        {.code = each.name.code,
+         .name = each.name.name_zh,
+         .name_en = each.name.name_en,
+         .category = category_name(each.category),
+         .description = each.description_zh,
+         .description_en = each.description_en,
+         .price = contract::money(offer.price, schedule.money),
+         .per_ticket_max = each.per_ticket_max,
+         .passenger_types = passenger_types_json(each),
+         .available = offer.left.transform([](int left) { return contract::integer{left}; })});
   }
   return out;
 }

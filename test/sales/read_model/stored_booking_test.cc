@@ -41,7 +41,8 @@ class stored_bookings : public testing::Test {
     auto db = sql::connection{folder.path() / "store.db"};
     db.execute(
         "DROP TABLE booking_links; DROP TABLE archived_payments; DROP TABLE recalls;"
-        " DROP TABLE compensations; ALTER TABLE applied DROP archive_number; PRAGMA user_version = 8");
+        " DROP TABLE compensations; ALTER TABLE applied DROP archive_number; PRAGMA user_version = "
+        "8");
     return db;
   }
   void reopen() {
