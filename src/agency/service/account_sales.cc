@@ -5,6 +5,7 @@
 #include <mutex>
 #include <span>
 #include <stdexcept>
+#include <tuple>
 #include <vector>
 
 #include <fmt/format.h>
@@ -201,7 +202,7 @@ std::expected<chepiao::reply, account_sale_error> sell_on_account(
     return std::unexpected{too_much};
   }
   auto paid = pay(payment_of_charge(row));
-  static_cast<void>(finish_charge(all, row));  // otherwise finish_open_charges() does it
+  std::ignore = finish_charge(all, row);  // otherwise finish_open_charges() does it
   return TRY(std::move(paid));
 }
 

@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <string>
 #include <system_error>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -119,10 +120,10 @@ void agency_service::stop() {
 
 void agency_service::write_down() {
   rooms_->reminder.look(*rooms_, rooms_->with.time.now());
-  static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
+  std::ignore = rooms_->back.watch.write_down();  // it is tried again
   try {
     agency::finish_open_charges(*rooms_);
-    static_cast<void>(cloud::credit_refunds(*rooms_));
+    std::ignore = cloud::credit_refunds(*rooms_);
   } catch (std::exception const& e) {  // the refunds stay due
     report_failure("crediting refunds to agency users", e);
   }
@@ -137,10 +138,10 @@ std::string agency_service::tidy() {
       ++gone;
     }
   }
-  static_cast<void>(rooms_->back.file.write([&](sql::connection& db, offices::records&) {
+  std::ignore = rooms_->back.file.write([&](sql::connection& db, offices::records&) {
     offices::erase_unsold_customers(db, rooms_->with.time.now() - std::chrono::days{7});
     return result<void>{};
-  }));
+  });
   rooms_->host_sessions.tidy();
   rooms_->images.remove_expired(rooms_->with.time.now());
   rooms_->tasks.announcements().expire([](auto const&) {});

@@ -6,6 +6,7 @@
 #include <set>
 #include <stdexcept>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -108,7 +109,7 @@ result<void> credit_refunds(agency_cloud& all) {
 
 void try_to_credit_refunds(agency_cloud& all) {
   try {
-    static_cast<void>(credit_refunds(all));
+    std::ignore = credit_refunds(all);
   } catch (std::exception const& e) {
     report_failure("crediting refunds to agency users", e);
   }

@@ -304,7 +304,8 @@ result<void> note_program(agency_cloud& all, agency::terminal_id id, http::reque
   facts.version = TRY(fields.text("version", kReportWordMax));
   facts.system = TRY(fields.text("system", 4 * kReportWordMax));
   TRY(count_commands(fields, facts));
-  TRY(agency::declare_terminal_features(all, id, TRY(read_features(fields))));
+  auto const features = TRY(read_features(fields));
+  TRY(agency::declare_terminal_features(all, id, features));
   return all.back.watch.report(id, std::move(facts), all.with.time.now());
 }
 

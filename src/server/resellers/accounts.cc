@@ -87,7 +87,8 @@ result<contract::Reseller> put_reseller(request_context const& c,
   auto const credit = TRY(agency::to_agency_units(*c.agencies, body.credit_limit.as<minor_units>(),
                                                   agency::ledger_currency(*c.agencies)));
   auto const company = TRY(agencies::edited_contact({{}, body.company, {}})).company;
-  auto const known = TRY(agencies::stored_member(c, TRY(reseller_account(c, body))));
+  auto const account = TRY(reseller_account(c, body));
+  auto const known = TRY(agencies::stored_member(c, account));
   auto member = known;
   member.credit = credit;
   TRY(agency::save_member(*c.agencies, member, &known, agencies::caller_as_editor(c)));

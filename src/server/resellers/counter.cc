@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -132,7 +133,7 @@ result<void> check_may_sell(request_context const& c, offices::sales_terms const
 // What fails is tried again within a minute.
 void catch_up_funds(request_context const& c) {
   agency::finish_open_charges(*c.agencies);
-  static_cast<void>(cloud::credit_refunds(*c.agencies));
+  std::ignore = cloud::credit_refunds(*c.agencies);
 }
 
 contract::Money funds_json(request_context const& c, agency::fine_units amount) {
