@@ -86,7 +86,7 @@ export async function drill(check, { short }) {
   const state = async (job) => (await again.call('GET', '/api/v1/watch-jobs', { token: job.token })).body.watch_jobs.find((j) => j.watch_id === job.id).status
   const until = performance.now() + 10_000
   while ((await state(left.jobs[0])) !== 'ORDERED' && performance.now() < until);
-  check('jobs outlive a kill -9, and nobody has a second order', (await state(left.jobs[0])) === 'ORDERED' && (await state(one.jobs[0])) === 'ORDERED')
+  check('jobs outlive a kill -9, and nobody has a second order', (await state(left.jobs[0])) === 'ORDERED' && (await state(one.jobs[0])) === 'ORDERED', JSON.stringify([await state(left.jobs[0]), await state(one.jobs[0]), (await again.call('GET', '/api/v1/watch-jobs', { token: left.jobs[0].token })).body.watch_jobs.find((j) => j.watch_id === left.jobs[0].id).news, await Promise.all(left.jobs.map(state))]))
   const orders = (await again.call('GET', '/api/v1/orders?limit=100', { token: one.jobs[0].token })).body.orders
   const ordered = (await again.call('GET', '/api/v1/watch-jobs', { token: one.jobs[0].token })).body.watch_jobs.filter((j) => j.order_id)
   check('as many orders as jobs that have one', orders.length === ordered.length && new Set(ordered.map((j) => j.order_id)).size === ordered.length, `${orders.length} ${ordered.length}`)

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "platform/base/failure.h"
+#include "retail/watch/kept_turns.h"
 #include "retail/watch/refusals.h"
 #include "retail/watch/trip_search.h"
 #include "retail/watch/watch_checks.h"
@@ -401,11 +402,21 @@ milliseconds watchman::work() {
     to_look_after_.insert(due_.begin()->second);
     due_.erase(due_.begin());
   }
+  auto turns = kept_turns{};
   while (!to_look_after_.empty() && asking_ < kAskingMax) {
     auto const place = *to_look_after_.begin();
     to_look_after_.erase(to_look_after_.begin());
-    if (auto const found = jobs_.find(place); found != jobs_.end()) {
+    auto const found = jobs_.find(place);
+    if (found == jobs_.end()) {
+      continue;
+    }
+    if (turns.hold_up(found->second.options)) {
+      unread_.insert(place);
+    } else {
       look_after(place, found->second);
+    }
+    if (unread_.contains(place)) {
+      turns.keep(jobs_.at(place).options);
     }
   }
   if (!try_write_changes()) {
@@ -435,9 +446,12 @@ void watchman::retry_blocked() {
 }
 
 void watchman::look_after(place_in_line place, live_job& job) {
-  if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what) ||
-      waits_for_a_sibling(job.what)) {
+  if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
     return;  // what comes of it is looked after
+  }
+  if (waits_for_a_sibling(job.what)) {
+    unread_.insert(place);
+    return;
   }
   if (!has_trains(place, job) || !follow_orders(place, job)) {
     return;
