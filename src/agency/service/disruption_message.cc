@@ -50,7 +50,7 @@ constexpr auto kDisruptionWords = std::to_array<disruption_words>({
     {disruption_kind::compensation_paid, "compensation_paid", "晚点赔偿已支付",
      "delay compensation paid"},
     {disruption_kind::changed_by_staff, "changed_by_staff", "已由工作人员改签", "changed by staff"},
-    {disruption_kind::name_corrected, "name_corrected", "乘客姓名已由工作人员更正",
+    {disruption_kind::name_corrected, "name_corrected", "旅客姓名已由工作人员更正",
      "a passenger's name corrected by staff"},
 });
 static_assert(covers_enum(kDisruptionWords, &disruption_words::kind));

@@ -210,6 +210,6 @@ export default {
     people: '人数', timelimit: '出票时限', orderid: '销售单号', elements: 'PNR 内容', changes: '变动', cancelled: '已取消',
     authorized: '已授权', remark: '备注', more: '还有更多结果', text: '内容', data: '内容', result: '结果', error: '错误', count: '数量',
     outbound: '去程', inbound: '回程', product: '票价产品', promocode: '优惠码', extras: '附加服务', segment: '原行程序号',
-    topay: '补款', fee: '手续费', booking: '预订号', platform: '站台', feefree: '可免费退改', passengertypes: '可售票种',
+    topay: '补款', fee: '退改费', booking: '预订号', platform: '站台', feefree: '可免费退改', passengertypes: '可售票种',
   },
 }
