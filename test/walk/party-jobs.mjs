@@ -85,6 +85,11 @@ export class PartyJob {
     const isWrong = Boolean(this.forgotten || this.unsaid)
     this.wrongSince = isWrong ? this.wrongSince ?? performance.now() : undefined
     if (isWrong && performance.now() < this.wrongSince + patienceMs) return false
+    // A job whose passengers are all served ends a moment later. The next step must not take a ticket away before that is seen.
+    if (shown.status === 'WATCHING' && this.people.every((who) => this.ordersFor(who) > 0 || this.otherTickets(who).some(({ status }) => status === 'TICKETED'))) {
+      this.servedSince ??= performance.now()
+      if (performance.now() < this.servedSince + patienceMs) return false
+    }
     if (isWrong || shown.status !== 'WATCHING') world.watchJobs.delete(this)
     return true
   }
