@@ -36,9 +36,10 @@ function section(family, common) {
       const names = takers.map((command) => code(command.path.at(-1))).join(', ')
       return takers.length === commands.length ? option : { ...option, description: `${names}: ${option.description}` }
     })
+  const rows = commands.map((command) => [synopsisOf(command, common), command.summary])
   return [
     `## chepiao ${parent.path[0]}`,
-    table(['command', 'purpose'], commands.map((command) => [synopsisOf(command, common), command.summary])),
+    commands.length === 1 ? `${rows[0].join(': ')}.` : table(['command', 'purpose'], rows),
     takesSettings(parent) && 'Its options are listed under [settings](settings.md).',
     options.length > 0 && optionTable(options),
   ]
