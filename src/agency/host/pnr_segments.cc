@@ -24,10 +24,15 @@ std::string seat_text(held_ticket const& t) {
   std::unreachable();
 }
 
+// A passenger who has lost their place does not share the times of those who travel on.
+bool travel_together(pnr_ticket const& a, pnr_ticket const& b) {
+  return a.route.current() == b.route.current() && a.route.status == b.route.status;
+}
+
 // By what was sold: a ticket that is gone does not follow later changes.
 bool is_same_segment(pnr_ticket const& a, pnr_ticket const& b) {
-  auto const is_same_ride = a.is_live() && b.is_live() ? a.route.current() == b.route.current()
-                                                       : a.route.sold == b.route.sold;
+  auto const is_same_ride =
+      a.is_live() && b.is_live() ? travel_together(a, b) : a.route.sold == b.route.sold;
   return is_same_ride && a.sold.place_class == b.sold.place_class &&
          (a.sold.offer->product == b.sold.offer->product || a.sold.place == ticket_place::lap ||
           b.sold.place == ticket_place::lap);
@@ -58,7 +63,7 @@ std::vector<pnr_segment> held_segments(turn const& t, pnr_booking const& booking
   for (auto const& ticket : booking.tickets) {
     if (ticket.state == ticket_state::exchanged) continue;
     auto const same = std::ranges::find_if(
-        out, [&](pnr_segment const& each) { return is_same_segment(each.tickets[0], ticket); });
+        out, [&](pnr_segment const& each) { return is_same_segment(*each.leading(), ticket); });
     (same == out.end() ? out.emplace_back() : *same).tickets.push_back(ticket);
   }
   auto changeable = std::size_t{0};

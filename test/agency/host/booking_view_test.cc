@@ -1,4 +1,5 @@
 #include <string>
+#include <utility>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -52,6 +53,22 @@ TEST(host_pnr, shows_a_delay) {
   auto const segment = office.data("RT" + pnr).at_pointer("/journeys/0");
   EXPECT_EQ(segment.at("train_status"), "delayed");
   EXPECT_EQ(segment.at("expected_departs_at"), "2026-11-25T08:20:00+08:00");
+}
+
+TEST(host_pnr, shows_the_delay_of_those_who_keep_a_place_in_a_smaller_vehicle) {
+  auto world = agency_world();
+  world.add({.number = "G5", .stops = {"BJP", "SHH"}, .classes = {{.code = "second", .seats = 1}}});
+  auto office = pnr_office{std::move(world)};
+  auto const pnr = office.ticketed();
+  office.data("RT" + pnr + "^SS:G103/O/25NOV/BJPSHH/1^OI:S1/P2^TRI:D");
+  office.data("RT" + pnr + "^SS:G1/O/25NOV/BJPSHH/1^OI:S2/P2^TRI:D");  // now in an order apart
+  office.operate(restock_departure{pnr_office::kG1, "G5", {}, true});
+  office.operate(delay_departure{pnr_office::kG1, {{.stop = {}, .delay = seconds{1200}}}});
+
+  auto const segments = office.data("RT" + pnr).at("journeys");
+  EXPECT_THAT(fields_of(segments, "seats"), ElementsAre(R"(["01/01A"])", R"(["NO PLACE"])"));
+  EXPECT_EQ(segments.at(0).at("delay_minutes"), 20);
+  EXPECT_FALSE(segments.at(1).as_object().contains("delay_minutes"));
 }
 
 TEST(host_pnr, shows_and_finds_a_corrected_name) {
