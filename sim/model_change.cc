@@ -102,8 +102,8 @@ std::optional<refusal_id> model::refusal_of(refund_tickets const& asked, instant
   auto const* const o = !asked.waived          ? own(asked.order, asked.account)
                         : any != orders_.end() ? &any->second
                                                : nullptr;
-  // Staff refund an order that is over from the read model's copy.
-  if (o == nullptr || (asked.waived && is_over(*o))) {
+  // Staff refund a booking that is over from the read model's copy.
+  if (o == nullptr || (asked.waived && may_leave(*o))) {
     return refusal_code::unknown_order;
   }
   if (o->status == order_status::refunded || o->status == order_status::changed) {
@@ -220,7 +220,8 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
     return one.second.account == asked.account &&
            (one.second.status == order_status::reserved || one.second.status == order_status::init);
   });
-  if (due > 0 && std::cmp_greater_equal(unpaid, limits_.unpaid_orders_per_account_max)) {
+  if (due > 0 && asked.channel == sales_channel::web &&
+      std::cmp_greater_equal(unpaid, limits_.unpaid_orders_per_account_max)) {
     return refusal_code::unpaid_order_exists;
   }
   return {};

@@ -31,6 +31,12 @@ std::uint64_t children_left(order_view const& o, std::uint64_t behind) {
   return left;
 }
 
+bool has_checked_in(order_view const& o, departure_id departure) {
+  return std::ranges::any_of(ticket_indices(o.checked_in), [&](std::uint8_t index) {
+    return o.tickets[index].departure == departure;
+  });
+}
+
 }  // namespace
 
 std::vector<held_ticket> model::tickets_in(ticket_set const& set) const {
@@ -47,7 +53,7 @@ std::optional<model::left_behind> model::next_left_behind() const {
     return {};
   }
   auto first = std::optional<left_behind>{};
-  auto bought = instant{};
+  auto first_rank = std::pair<bool, instant>{};
   auto all = ticket_set{};
   for (auto const& [id, o] : orders_) {
     auto mask = std::uint64_t{0};
@@ -64,9 +70,10 @@ std::optional<model::left_behind> model::next_left_behind() const {
     }
     mask |= children_left(o, mask);
     add_to(all, order_tickets{id, o.status == order_status::ticketed ? mask : 0});
-    if (mask != 0 && (!first || o.created_at < bought)) {  // of one moment: by number
+    auto const rank = std::pair{!has_checked_in(o, departure), o.created_at};
+    if (mask != 0 && (!first || rank < first_rank)) {  // of one moment: by number
       first = left_behind{.order = id, .tickets = mask};
-      bought = o.created_at;
+      first_rank = rank;
     }
   }
   if (!first || disrupted_.begin()->second.empty()) {
