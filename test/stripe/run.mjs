@@ -82,7 +82,7 @@ const { rows: [takings] } = (await client.call('GET', '/api/v1/admin/reports/ten
 check('the tenders report has what Stripe took and refunded',
   takings.taken.amount === bought.total && takings.paid_out.amount * 100 === Number(callTo('POST /v1/refunds').form.get('amount')), JSON.stringify(takings))
 
-const refund = { ...callTo('POST /v1/refunds').body, currency: 'isk', payment_intent: 'pi_1', metadata: { payout: `${bought.payment}-1` } }
+const refund = { ...callTo('POST /v1/refunds').body, payment_intent: 'pi_1', metadata: { payout: `${bought.payment}-1` } }
 await notify('refund.failed', { ...refund, status: 'failed', failure_reason: 'declined' })
 await notify('charge.dispute.created', { id: 'dp_1', object: 'dispute', amount, currency: 'isk', payment_intent: 'pi_1', status: 'needs_response' })
 const after = await payouts()

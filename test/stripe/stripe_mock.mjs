@@ -17,8 +17,8 @@ function addressOf(child) {
   })
 }
 
-// stripe-mock has no state and lists fixtures, so a proxy empties its lists and answers searches with `intents`.
-// `calls` records each request.
+// stripe-mock has no state and lists fixtures, so a proxy empties its lists, answers searches with `intents`
+// and gives a refund the currency of its payment. `calls` records each request.
 export async function startStripeMock() {
   const program = process.env.STRIPE_MOCK ?? execFileSync('bash', [fileURLToPath(new URL('build-mock.sh', import.meta.url))], { encoding: 'utf8' }).trim()
   const child = spawn(program, ['-http-addr', '127.0.0.1:0', '-https-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -38,6 +38,7 @@ export async function startStripeMock() {
     const body = await reply.json()
     const route = `${request.method} ${request.url.split('?')[0].replace(/cs_\w+/, '{id}')}`
     if (body.data) body.data = body.object === 'search_result' ? intents : []
+    if (route === 'POST /v1/refunds') body.currency = intents.find(({ id }) => id === new URLSearchParams(form).get('payment_intent'))?.currency ?? body.currency
     calls.push({ route, form: new URLSearchParams(form), status: reply.status, body })
     response.writeHead(reply.status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
   })
