@@ -136,6 +136,11 @@ operations:
         required: false
         description: The maximum number of days.
         schema: {type: integer, minimum: 1, maximum: 366, default: 31}
+      - name: agency_funds
+        in: query
+        required: false
+        description: "`true` moves fares that were charged to agencies and resellers from `counter` to `agency_funds`, so that `counter` is cash."
+        schema: {type: boolean, default: false}
     responses:
       200: {description: A page of them., schema: ClosedDays}
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
@@ -178,7 +183,7 @@ schemas:
                 properties:
                   account:
                     type: string
-                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill, counter_tenders]
+                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill, counter_tenders, agency_funds]
                   balance: {$ref: Money}
                   change: {$ref: Money}
       next_cursor: {type: [string, "null"]}

@@ -2,10 +2,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <ranges>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "back_office/counter/agency_fares.h"
+#include "back_office/reporting/reporting_store.h"
 #include "contract/finance.h"
 #include "platform/base/await_result.h"
 #include "server/common/ledger_names.h"
@@ -20,6 +24,9 @@ namespace chepiao::api::console {
 namespace {
 
 constexpr auto kLastLedgerDay = service_day{std::numeric_limits<std::int32_t>::max() / 2};
+
+// Not an account of the ledger: the part of `counter` that agencies and resellers were charged.
+constexpr auto kAgencyFundsAccount = static_cast<std::uint8_t>(kLedgerAccountNames.size());
 
 result<account_id> balance_owner(request_context const& c) {
   auto const found = c.accounts.account_named(c.path());
@@ -73,18 +80,53 @@ minor_units ledger_change(day_closed::line const& line, day_closed const& previo
   return line.balance;
 }
 
+void split_off_agency_funds(sql::connection& sums, day_closed& closed, day_closed const& previous) {
+  auto lines = std::vector<day_closed::line>{};
+  for (auto const& line : closed.balances) {
+    lines.push_back(line);
+    if (kLedgerAccountNames.at(line.account) != "counter") continue;
+    auto funds = line;
+    funds.account = kAgencyFundsAccount;
+    funds.balance = minor_units{} - agency_fares_until(sums, line.money, closed.day);
+    lines.back().balance = line.balance - funds.balance;
+    if (funds.balance != minor_units{} || ledger_change(funds, previous) != minor_units{}) {
+      lines.push_back(funds);
+    }
+  }
+  closed.balances = std::move(lines);
+}
+
+// `days` are latest first.
+result<void> split_off_agency_funds(request_context const& c, std::vector<day_closed>& days) {
+  if (!c.sums.catch_up()) return refuse(c.sums.reason_for_lag());
+  c.sums.read([&](sql::connection& db) {
+    auto previous = day_closed{};
+    for (auto& each : std::views::reverse(days)) {
+      split_off_agency_funds(db, each, previous);
+      previous = each;
+    }
+  });
+  return {};
+}
+
+std::string_view ledger_line_name(day_closed::line const& line) {
+  return line.account == kAgencyFundsAccount ? "agency_funds"
+                                             : kLedgerAccountNames.at(line.account);
+}
+
 result<contract::ClosedDays> list_closed_days(request_context const& c,
                                               contract::ClosedDaysQuery const& query) {
   TRY(order_history(c).catch_up_to_show());
-  auto const found = c.orders.closed_days(query.cursor.value_or(kLastLedgerDay),
-                                          query.limit.as<std::size_t>() + 1);
+  auto found = c.orders.closed_days(query.cursor.value_or(kLastLedgerDay),
+                                    query.limit.as<std::size_t>() + 1);
+  if (query.agency_funds) TRY(split_off_agency_funds(c, found));
   auto const convert = [&](day_closed const& closed) {
     auto out = contract::ClosedDaysDaysItem{.day = closed.day, .books = {}};
     for (auto const& line : closed.balances) {
       // Latest first, so the next row is the previous day.
       auto const change =
           &closed == &found.back() ? line.balance : ledger_change(line, *(&closed + 1));
-      out.books.push_back({.account = kLedgerAccountNames.at(line.account),
+      out.books.push_back({.account = ledger_line_name(line),
                            .balance = contract::money(line.balance, line.money),
                            .change = contract::money(change, line.money)});
     }

@@ -28,13 +28,13 @@ const list = useList({
 type Book = ClosedDay['books'][number]
 
 // The ledger counts credits as positive. Here every account is positive on its usual side.
-const sides = ['received', 'earned', 'owed', 'spent'] as const
+const sides = ['received', 'onAccount', 'earned', 'owed', 'spent'] as const
 const sideByAccount: Partial<Record<Book['account'], (typeof sides)[number]>> = {
-  revenue: 'earned', fees: 'earned', balances: 'owed', customer_funds: 'owed', payouts: 'owed', vouchers: 'owed', goodwill: 'spent', reversals: 'spent',
+  agency_funds: 'onAccount', revenue: 'earned', fees: 'earned', balances: 'owed', customer_funds: 'owed', payouts: 'owed', vouchers: 'owed', goodwill: 'spent', reversals: 'spent',
 }
 const sideOf = ({ account }: Book) => sideByAccount[account] ?? 'received'
 const bySide = (books: Book[]) => sides.flatMap((side) => books.filter((book) => sideOf(book) === side))
-const amountText = (book: Book, value: Book['balance']) => money(['received', 'spent'].includes(sideOf(book)) ? { ...value, amount: 0 - value.amount } : value)
+const amountText = (book: Book, value: Book['balance']) => money(['received', 'onAccount', 'spent'].includes(sideOf(book)) ? { ...value, amount: 0 - value.amount } : value)
 
 const columns = computed<Column<Book>[]>(() => [
   { id: 'account', header: t('c.finance.accounting.account'), text: ({ account }) => t(`c.finance.accounting.accounts.${account}`) },

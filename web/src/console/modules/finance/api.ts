@@ -8,8 +8,8 @@ export type FailedPayments = Schemas['FailedPayments']
 export type ServiceFailure = Schemas['ServiceFailure']
 
 export const financeApi = {
-  closedDays: (cursor: string, signal?: AbortSignal) => get('/admin/closed-days', { query: { cursor, limit: 12 }, signal }),
-  closedDaysCsv: (cursor?: string) => getTextPage('/admin/closed-days.csv', { query: { cursor, limit: 366 } }),
+  closedDays: (cursor: string, signal?: AbortSignal) => get('/admin/closed-days', { query: { cursor, limit: 12, agency_funds: true }, signal }),
+  closedDaysCsv: (cursor?: string) => getTextPage('/admin/closed-days.csv', { query: { cursor, limit: 366, agency_funds: true } }),
   payouts: (cursor: string, signal?: AbortSignal) => get('/admin/payouts', { query: { cursor }, signal }),
   reversals: (cursor: string, signal?: AbortSignal) => get('/admin/payouts', { query: { reversals_cursor: cursor }, signal }),
   retryPayout: (id: string) => post('/admin/payouts/{id}/retry', { path: { id } }),

@@ -14,7 +14,7 @@ export default {
     description: 'What you had received, earned and owed at the end of each day, after refunds.',
     account: 'Account',
     side: 'Type',
-    sides: { received: 'Received', earned: 'Earned', owed: 'Owed', spent: 'Cost' },
+    sides: { received: 'Received', onAccount: 'On account', earned: 'Earned', owed: 'Owed', spent: 'Cost' },
     change: 'That day',
     balance: 'To date',
     export: 'Export CSV',
@@ -23,7 +23,7 @@ export default {
     accounts: {
       alipay: 'Alipay', balances: 'Customer balances', counter: 'Cash', customer_funds: 'Prepayments', fees: 'Fees', payouts: 'Refunds due',
       revenue: 'Ticket revenue', reversals: 'Disputes and external refunds', sandbox: 'Sandbox', stripe: 'Cards (Stripe)', wechat_pay: 'WeChat Pay',
-      counter_tenders: 'Card and other tenders',
+      counter_tenders: 'Card and other tenders', agency_funds: 'Charged to agencies and resellers, before commission',
       vouchers: 'Vouchers outstanding', goodwill: 'Goodwill',
     },
   },

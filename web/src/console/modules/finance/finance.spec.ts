@@ -115,11 +115,11 @@ it('lists failed payments, and apart from them those without a result', async ()
 it('shows closed days, and exports all pages with one header', async () => {
   await signInWith('getClosedDays', 'getClosedDaysCsv')
   vi.spyOn(financeApi, 'closedDays').mockResolvedValue({
-    next_cursor: null, days: [{ day: '2026-12-16', books: [{ account: 'revenue', change: yuan(553), balance: yuan(1106) }, { account: 'counter', change: yuan(0), balance: yuan(-1106) }] }],
+    next_cursor: null, days: [{ day: '2026-12-16', books: [{ account: 'revenue', change: yuan(553), balance: yuan(1106) }, { account: 'counter', change: yuan(0), balance: yuan(-1000) }, { account: 'agency_funds', change: yuan(-6), balance: yuan(-106) }] }],
   })
   vi.spyOn(financeApi, 'closedDaysCsv').mockResolvedValueOnce({ text: 'day\n2\n', next: '2' }).mockResolvedValueOnce({ text: 'day\n1\n', next: undefined })
   const { rows, press } = await mountPage(AccountingPage)
-  expect(rows()).toEqual(['Cash | Received | ¥0 | ¥1,106', 'Ticket revenue | Earned | ¥553 | ¥1,106'])
+  expect(rows()).toEqual(['Cash | Received | ¥0 | ¥1,000', 'Charged to agencies and resellers, before commission | On account | ¥6 | ¥106', 'Ticket revenue | Earned | ¥553 | ¥1,106'])
   await press('Export CSV')
   expect(vi.mocked(saveFile).mock.lastCall?.[0].size).toBe('day\n2\n1\n'.length)
 })
