@@ -4,6 +4,7 @@
 
 #include "sales/journeys/connection.h"
 #include "sales/live_catalog/itinerary_of.h"
+#include "sales/offer/travel_order.h"
 
 namespace chepiao {
 namespace {
@@ -63,14 +64,7 @@ result<void> check_order_connects(selling_rules const& rules,
   auto const legs = expected_legs(schedule, places);
   for (auto i = std::size_t{0}; i < legs.size(); ++i) {
     // An agency lists segments as they were entered.
-    if (i > 0 && channel != sales_channel::agency &&
-        sold_gap(legs[i - 1], legs[i]) < milliseconds{0} &&
-        starts_where_ends(schedule, legs[i - 1], legs[i])) {
-      return refuse(starts_where_ends(schedule, legs.back(), legs.front())
-                        ? refusal_code::return_before_outward
-                        : refusal_code::connection_broken,
-                    leg_field{i}("departure_id"));
-    }
+    if (channel != sales_channel::agency) TRY(check_leg_follows(schedule, legs, i));
     for (auto const& feeder : legs) {
       if (sold_gap(feeder, legs[i]) >= milliseconds{0} &&
           misses_connection(schedule, rules.limits, feeder, legs[i])) {
