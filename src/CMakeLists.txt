@@ -233,7 +233,7 @@ chepiao_library(server/health
 chepiao_library(server/v1
   PUBLIC back_office/compensation identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE back_office/order_index back_office/order_notes back_office/voucher_register
-    planning/catalog_versions platform/render retail/order_notices
+    agency/service planning/catalog_versions platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1

@@ -378,6 +378,14 @@ schemas:
       due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff have yet to pay out. Absent with it."}
       refund_delayed: {$ref: Money, description: "What is still owed because a payment provider refused or failed to refund it. `refunded` counts it already, unless its payment came too late to buy anything. Absent without any."}
       refund_held: {$ref: Money, description: "Likewise, what waits until a dispute or an earlier refund of its payment has ended."}
+      reseller:
+        type: object
+        x-name: BookingSeller
+        description: The reseller that sold the booking, if any. Refunds to `agency.funds` are collected there.
+        required: [name, order_ids]
+        properties:
+          name: {type: string}
+          order_ids: {type: array, items: {type: string}, description: The orders that were paid there.}
       no_credit: {type: boolean, description: "True if `as_credit` is refused: a voucher or one of the operator's own tenders paid, a payment is disputed or reversed, or staff have corrected the email address."}
 
   RefundShare:

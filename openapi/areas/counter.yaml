@@ -804,10 +804,21 @@ schemas:
         type: object
         x-name: BookingReseller
         description: The reseller that sold the booking, if any. The passenger collects refunds of its payments there.
-        required: [name, order_ids]
+        required: [name, order_ids, owed, hand_overs]
         properties:
           name: {type: string, description: "Its company, or else its username."}
           order_ids: {type: array, items: {type: string}, description: The orders that it paid for.}
+          owed: {$ref: Money, description: Refunds that it has yet to hand to the passenger. For the reseller itself this is `due`.}
+          hand_overs:
+            type: array
+            description: The refunds that it has handed over.
+            items:
+              type: object
+              x-name: RefundHandOver
+              required: [at, amount]
+              properties:
+                at: {type: string, format: date-time}
+                amount: {$ref: Money}
       voidable_until: {type: [string, "null"], format: date-time, description: Null unless the caller may void the sale.}
       movements: {type: array, items: {$ref: CashMovement}}
       up_to_date:

@@ -16,7 +16,8 @@ operations:
     summary: Set up a reseller, or change its terms
     description: "With `password` it creates an agency user; without, the user must exist and must not be staff. The user gets the role
       `agency_reseller`, whose counter operations reach only their own sales: any other order is refused as `unknown_order`. Their payments
-      are charged to their agency funds, whatever the `tenders`, or refused as `insufficient_balance`."
+      are charged to their agency funds, whatever the `tenders`, or refused as `insufficient_balance`. Their payouts need no
+      shift, and hand over what their funds got back. They sell passes only to walk-ins, and no gift cards."
     permission: {zh: 设置代售点, en: Set up resellers, roles: []}
     audit: with_summary
     parameters: [&name {name: name, in: path, required: true, description: A username., schema: {type: string}}]
@@ -88,7 +89,7 @@ schemas:
 
   Reseller:
     type: object
-    required: [user, company, commission_rate, active, balance, credit_limit, available]
+    required: [user, company, commission_rate, active, balance, credit_limit, available, refunds_owed, owed_refunds]
     properties:
       user: {type: string}
       company: {type: string}
@@ -97,6 +98,19 @@ schemas:
       balance: {$ref: Money, description: Negative while it owes money.}
       credit_limit: {$ref: Money}
       available: {$ref: Money, description: The sum of the two.}
+      refunds_owed: {$ref: Money, description: "Refunds that its account has got and that it has yet to hand to passengers, with `payOutCash`."}
+      owed_refunds:
+        type: array
+        description: The oldest 100 of them.
+        items:
+          type: object
+          x-name: OwedRefund
+          required: [booking_id, reference, since, amount]
+          properties:
+            booking_id: {type: string}
+            reference: {type: string}
+            since: {type: string, format: date-time}
+            amount: {$ref: Money}
 
   Resellers:
     type: object
@@ -106,13 +120,14 @@ schemas:
 
   ResellerSale:
     type: object
-    required: [booking_id, reference, sold_at, paid, refunded, commission, commission_rate, disrupted, order]
+    required: [booking_id, reference, sold_at, paid, refunded, owed, commission, commission_rate, disrupted, order]
     properties:
       booking_id: {type: string}
       reference: {type: string}
       sold_at: {type: string, format: date-time}
       paid: {$ref: Money, description: "What the reseller was charged for it, less refunds."}
       refunded: {$ref: Money, description: "What has gone back to its account, whoever refunded it. The passenger collects it from the reseller."}
+      owed: {$ref: Money, description: The part of `refunded` that is not handed over yet.}
       commission: {$ref: Money, description: On `paid`.}
       commission_rate: *rate
       disrupted: {type: boolean, description: "The operator has moved or refunded it, or offers a free refund or change."}

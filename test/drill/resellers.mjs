@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Clock, day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Agency, agencySettings, stationCodes, Terminal } from './agency-office.mjs'
-import { departureOn, order } from './client.mjs'
+import { departureOn, order, traveller } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
 import { missingTexts } from './pdf-text.mjs'
 import { importLine, newFolder, removeFolder, Server } from './server.mjs'
@@ -19,6 +19,8 @@ const [from, to] = [stationCodes(0), stationCodes(4)]
 const price = 20_000
 const products = [['trade', 80, 'agency'], ['resident', 50, 'counter']]
   .map(([code, percent, channel]) => `[[product]]\ncode = "${code}"\nname_zh = "${code}"\npercent = ${percent}\nchannels = ["${channel}"]\n`).join('')
+  + '[[product]]\ncode = "ten"\nkind = "pass"\nname_zh = "ten"\namount = 100000\nrides = 10\nvalid_days = 5\n'
+  + '[[product]]\ncode = "gift"\nkind = "gift_card"\nname_zh = "gift"\namount = 5000\n'
 
 async function poll(read, isFinal = Boolean) {
   const deadline = Date.now() + 30_000
@@ -260,13 +262,91 @@ async function pastRefunds(check, operator, payers) {
   }
 }
 
+async function handOvers(check, operator) {
+  await operator.addKiosk('pier', { commission_rate: 1000, credit_limit: 1_000_000, company: 'Pier Kiosk' })
+  const [sold, own, voided] = [await operator.sell('pier'), await operator.sell('pier'), await operator.sell('pier')]
+  const path = `admin/counter/orders/${sold.order_id}`
+  const printed = async (texts) => missingTexts((await operator.call('pier', 'GET', `${path}/tickets.pdf?lang=en&scope=booking&tendered=25000`)).bytes, texts).join()
+  check('a kiosk prints a receipt with its name', (await printed(['Paid: Pier Kiosk', 'Sold by Pier Kiosk', 'Cash tendered', '50.00'])) === '')
+  const refund = await operator.must('pier', 'POST', `admin/bookings/${own.order_id}/refunds`, { ticket_ids: [own.tickets[0].ticket_id] })
+  const undone = await operator.must('pier', 'POST', `admin/counter/orders/${voided.order_id}/void`, {})
+  check('its own refund and void are handed over at once', refund.cash_paid_out.amount === refund.order.refunded.amount && undone.cash_paid_out.amount === price, JSON.stringify([refund, undone]))
+
+  await operator.must('head', 'POST', `admin/orders/${sold.order_id}/refunds`, { reason: 'other', amount: 15_000 })
+  const owed = async () => [await operator.must('pier', 'GET', 'admin/counter/account'), (await operator.must('head', 'GET', 'admin/resellers')).resellers.find(({ user }) => user === 'pier')]
+    .map(({ refunds_owed: total, owed_refunds: list }) => [total.amount, ...list.map(({ reference }) => reference)].join(' ')).join()
+  check("the operator's refund is owed, as both see", (await owed()) === `15000 ${sold.reference},15000 ${sold.reference}`, await owed())
+  const dues = async (user) => operator.must(user, 'GET', `${path}/cash`).then(({ due, reseller }) => [due, reseller.owed, ...reseller.hand_overs.map(({ amount }) => amount)].map(({ amount }) => amount).join())
+  check('at the kiosk, and not at the counter', (await dues('pier')) === '15000,15000' && (await dues('head')) === '0,15000' && (await printed(['Still to be refunded'])) === '')
+  const balance = await operator.balance('pier')
+  const payOut = async (key) => (await operator.must('pier', 'POST', `${path}/payouts`, {}, key)).cash_paid_out.amount
+  const paid = await Promise.all(['a', 'b', 'c'].map(payOut))
+  check('one of three requests hands it over', [...paid].sort().join() === '0,0,15000' && (await owed()) === '0,0' && (await operator.balance('pier')) === balance, paid.join())
+  await operator.restart(() => {})
+  check('the record lasts, and is on the receipt', (await dues('head')) === '0,0,15000' && (await printed(['Refunded: Pier Kiosk', 'Still to be refunded'])) === 'Still to be refunded')
+  await operator.must('head', 'POST', `${path}/fee-returns`, { reason: 'other', amount: 2000 })
+  check('a repeat gets its amount again, and leaves a later refund owed', (await payOut('abc'[paid.indexOf(15_000)])) === 15_000 && (await dues('pier')) === '2000,2000,15000')
+}
+
+async function orderOfLegs(check, operator) {
+  const sale = await operator.sale(10)
+  const legs = [{ ...sale.legs[0], to: stationCodes(2) }, { ...sale.legs[0], from: stationCodes(2), departure_id: await operator.departure(9) }]
+  const codes = []
+  for (const user of ['head', 'first']) for (const path of ['order-quotes', 'orders']) codes.push((await operator.call(user, 'POST', `admin/counter/${path}`, { ...sale, legs })).body.code)
+  check('a kiosk cannot sell a connection that leaves before its feeder, as the counter cannot', codes.every((code) => code === 'connection_broken'), codes.join())
+}
+
+async function passes(check, operator) {
+  await operator.addKiosk('cards', { commission_rate: 1000, credit_limit: 1_000_000 })
+  const holder = traveller(++operator.travellers)
+  const orderCard = (body) => operator.call('cards', 'POST', 'admin/counter/card-orders', body)
+  const refused = [await orderCard({ card: { product: 'gift' } }), await orderCard({ card: { product: 'ten', holder }, username: 'buyer' })]
+  check("it sells no gift card, and nothing to a customer's account", refused.map(({ body }) => body.code).join() === 'product_not_offered,not_allowed', refused.map(({ text }) => text).join())
+  const sell = async (who) => (await operator.pay('cards', (await orderCard({ card: { product: 'ten', holder: who } })).body)).body
+  const [used, unused] = [await sell(holder), await sell(traveller(++operator.travellers))]
+  check('a pass is charged less commission', used.status === 'TICKETED' && (await operator.balance('cards')) === -180_000, JSON.stringify(used))
+  const ride = await operator.must('cards', 'POST', 'admin/counter/orders', { ...(await operator.sale(3)), passengers: [{ ...holder, pass_id: used.order_id }] })
+  check('its rides cost nothing more', (await operator.pay('cards', ride)).body.status === 'TICKETED' && (await operator.balance('cards')) === -180_000)
+  const refund = await operator.must('cards', 'POST', `admin/counter/orders/${unused.order_id}/refunds`, {})
+  const back = refund.cash_paid_out.amount
+  check('and its refund is handed over and credited', back > 0 && back === refund.order.refunded.amount && (await operator.balance('cards')) === -180_000 + 0.9 * back, JSON.stringify(refund))
+}
+
+async function vouchers(check, operator) {
+  const terms = { commission_rate: 1000, credit_limit: 1_000_000 }
+  await operator.addKiosk('taker', terms)
+  const issue = async (amount) => (await operator.must('head', 'POST', 'admin/vouchers', { amount, reason: 'Goodwill' })).code
+  const redeem = async ({ order_id: id }, code) => (await operator.call('taker', 'POST', `admin/counter/orders/${id}/vouchers`, { code })).body
+  const [small, large] = [await issue(5000), await issue(2 * price)]
+  const partly = (await operator.pay('taker', await redeem(await operator.hold('taker'), small))).body
+  const wholly = await redeem(await operator.hold('taker'), large)
+  const { sales } = await operator.must('taker', 'GET', 'admin/counter/account/sales')
+  check('what a voucher pays is not charged and earns nothing', wholly.status === 'TICKETED' && sales.map(({ paid, commission }) => `${paid.amount}:${commission.amount}`).join() === '0:0,15000:1500' && (await operator.balance('taker')) === -13_500, JSON.stringify(sales))
+  const undone = await operator.must('taker', 'POST', `admin/counter/orders/${partly.order_id}/void`, {})
+  const held = await operator.hold('taker')
+  check('each part goes back to who paid it', undone.cash_paid_out.amount === 15_000 && (await operator.balance('taker')) === 0 && (await redeem(held, small)).due?.amount === 15_000)
+  await operator.must('head', 'PUT', 'admin/resellers/taker', { ...terms, active: false })
+  check('a suspended kiosk takes no voucher', (await redeem(held, large)).code === 'reseller_suspended')
+}
+
 async function emails(check, operator, inbox) {
   const email = 'passenger@example.org'
-  await operator.pay('second', await operator.must('second', 'POST', 'admin/counter/orders', { ...(await operator.sale(5)), email, language: 'en' }))
+  const { body: sold } = await operator.pay('pier', await operator.must('pier', 'POST', 'admin/counter/orders', { ...(await operator.sale(5)), email, language: 'en' }))
   await inbox.email(email, 1)
   await operator.must('head', 'POST', `admin/departures/${await operator.departure(5)}/cancel`, { move_to: [await operator.departure(6)] })
   const { text } = await inbox.email(email, 2)
-  check("the email of a move sends a kiosk's customer to the kiosk for a refund", text.includes('the agent who sold the tickets') && !text.includes('ticket office'), text)
+  check("the email of a move sends a kiosk's customer to the kiosk for a refund", text.includes('from Pier Kiosk') && !text.includes('ticket office'), text)
+  const { journeys, money } = await operator.must('pier', 'GET', `admin/bookings/${sold.order_id}`)
+  await operator.must('head', 'POST', `admin/bookings/${sold.order_id}/refunds`, { ticket_ids: journeys[0].legs[0].ticket_ids })
+  const refund = await inbox.email(email, 3)
+  check('and so do that of the refund and the booking', refund.text.includes('from Pier Kiosk') && !refund.text.includes('Agency account') && money.reseller?.name === 'Pier Kiosk', refund.text)
+}
+
+async function accounting(check, operator) {
+  const closed = async (query) => (await operator.must('head', 'GET', `admin/closed-days${query}`)).days
+  const [plain, split] = [await closed(''), await closed('?agency_funds=true')]
+  const amounts = (days, name) => days.map(({ books }) => books.find(({ account }) => account === name)).map((line) => `${line?.balance.amount}/${line?.change.amount}`).join()
+  check('the accounts show sales on account apart from cash', split.length > 1 && amounts(split, 'agency_funds') === amounts(plain, 'counter') && amounts(split, 'counter') === split.map(() => '0/0').join(), JSON.stringify(split))
 }
 
 /** Returns the sale that keeps the kiosk from being deleted. */
@@ -372,9 +452,14 @@ export async function drill(check) {
     await disruption(check, operator)
     await ownAndStaffRefunds(check, operator)
     await revokedRole(check, operator)
+    await handOvers(check, operator)
+    await orderOfLegs(check, operator)
+    await passes(check, operator)
+    await vouchers(check, operator)
     await emails(check, operator, inbox)
     const lastSale = await openSale(check, operator)
     await refundsAndStatements(check, operator)
+    await accounting(check, operator)
     await deletedPayer(check, operator, lastSale)
     if (!operator.server.database) await crashes(check, operator)
     await operator.stop()

@@ -78,7 +78,8 @@ sql::connection opened_file(std::filesystem::path const& file, digest256 const& 
                            {7, kAdministrationTables},
                            {8, kTerminalFeatures},
                            {9, kPassedOnGrants},
-                           {10, kAccountSaleTables}});
+                           {10, kAccountSaleTables},
+                           {11, kRefundHandOvers}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};

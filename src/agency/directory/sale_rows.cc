@@ -42,6 +42,13 @@ CREATE INDEX sale_postings_of_account ON sale_postings (account, number);
 CREATE INDEX sale_postings_open ON sale_postings (customer) WHERE state = 0;
 )sql";
 
+char const* const kRefundHandOvers = R"sql(
+ALTER TABLE sale_postings ADD COLUMN hand_over INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE sale_postings ADD COLUMN handed_over_at INTEGER NOT NULL DEFAULT 0;
+CREATE INDEX sale_postings_owed ON sale_postings (account, number)
+  WHERE hand_over = 0 AND payout <> '';
+)sql";
+
 namespace {
 
 std::vector<sales_terms> sales_terms_in(sql::statement& rows) {
@@ -58,7 +65,8 @@ std::vector<sale_posting> postings_where(sql::connection& db,
                                          auto const&... values) {
   auto rows = db.prepare(
       fmt::format("SELECT number, account, customer, order_id, booking, payout, at, amount, "
-                  "commission, currency, commission_rate, state FROM sale_postings p WHERE {}",
+                  "commission, currency, commission_rate, state, hand_over, handed_over_at "
+                  "FROM sale_postings p WHERE {}",
                   condition));
   auto out = std::vector<sale_posting>{};
   for (fill(rows, values...); rows.step();) {
@@ -67,7 +75,8 @@ std::vector<sale_posting> postings_where(sql::connection& db,
     auto booking = std::string{};
     auto money = std::string{};
     read_row(rows, row.number, row.user, row.customer, order, booking, row.payout, row.at,
-             row.amount, row.commission, money, row.commission_rate, row.state);
+             row.amount, row.commission, money, row.commission_rate, row.state, row.hand_over,
+             row.handed_over_at);
     auto const paid = parse_order_id(order);
     auto const first = parse_order_id(booking);
     if (!paid || !first || money.size() != row.money.code.size()) {
@@ -126,9 +135,9 @@ sale_posting add_posting(sql::connection& db, sale_posting row) {
     next.step();
     read_row(next, row.number);
   }
-  run_once(db, "INSERT INTO sale_postings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", row.number,
-           row.user, row.customer, to_text(row.order), to_text(row.booking), row.payout, row.at,
-           row.amount, row.commission, row.money, row.commission_rate, row.state);
+  run_once(db, "INSERT INTO sale_postings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0)",
+           row.number, row.user, row.customer, to_text(row.order), to_text(row.booking), row.payout,
+           row.at, row.amount, row.commission, row.money, row.commission_rate, row.state);
   return row;
 }
 
@@ -159,6 +168,26 @@ std::vector<sale_posting> first_charges(sql::connection& db,
                         "sale_postings e WHERE e.customer = p.customer AND e.number < p.number AND "
                         "e.state = ?3) ORDER BY number DESC LIMIT ?4",
                         user, before == 0 ? UINT32_MAX : before, posting_state::done, limit);
+}
+
+void mark_handed_over(sql::connection& db, account_id customer, std::int64_t request, instant now) {
+  run_once(db,
+           "UPDATE sale_postings SET hand_over = ?, handed_over_at = ? "
+           "WHERE customer = ? AND hand_over = 0 AND payout <> ''",
+           request, now, customer);
+}
+
+std::vector<sale_posting> owed_refunds(sql::connection& db, account_id user, std::size_t limit) {
+  return postings_where(
+      db, "account = ? AND hand_over = 0 AND payout <> '' ORDER BY number LIMIT ?", user, limit);
+}
+
+minor_units total_owed(sql::connection& db, account_id user) {
+  auto rows = db.prepare(
+      "SELECT amount FROM sale_postings WHERE account = ? AND hand_over = 0 AND payout <> ''");
+  auto sum = minor_units{};
+  for (fill(rows, user); rows.step();) sum = sum - minor_units{rows.integer(0)};
+  return sum;
 }
 
 }  // namespace chepiao::offices

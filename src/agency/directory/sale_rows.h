@@ -17,6 +17,7 @@
 namespace chepiao::offices {
 
 extern char const* const kAccountSaleTables;
+extern char const* const kRefundHandOvers;
 
 struct sales_terms {
   account_id user{};
@@ -56,6 +57,11 @@ struct sale_posting {
   currency money;
   std::int32_t commission_rate = 0;
   posting_state state{};
+  // Of a refund: the request with which the user handed it to the passenger, or 0.
+  std::int64_t hand_over = 0;
+  instant handed_over_at{};
+
+  bool is_owed() const { return !payout.empty() && hand_over == 0; }
 };
 
 // Returns it with its number.
@@ -69,5 +75,11 @@ std::vector<sale_posting> first_charges(sql::connection&,
                                         account_id user,
                                         std::uint32_t before,
                                         std::size_t limit);
+
+// Marks all refunds that the customer is owed. `request` is not 0.
+void mark_handed_over(sql::connection&, account_id customer, std::int64_t request, instant now);
+// The refunds that the user has yet to hand over, oldest first, and the sum of all of them.
+std::vector<sale_posting> owed_refunds(sql::connection&, account_id user, std::size_t limit);
+minor_units total_owed(sql::connection&, account_id user);
 
 }  // namespace chepiao::offices

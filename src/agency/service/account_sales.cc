@@ -138,6 +138,27 @@ result<std::vector<sale_posting>> finished_postings(api::agency_cloud& all, acco
   return stored_postings(all, customer);
 }
 
+bool has_charge(std::span<sale_posting const> postings, order_id order) {
+  return std::ranges::any_of(postings, [&](sale_posting const& each) {
+    return each.order == order && each.payout.empty();
+  });
+}
+
+sale_posting new_charge(offices::sales_terms const& terms,
+                        order_view const& order,
+                        minor_units amount,
+                        instant now) {
+  return {.user = terms.user,
+          .customer = order.account,
+          .order = order.order,
+          .booking = order.booking(),
+          .at = now,
+          .amount = amount,
+          .money = order.money,
+          .commission_rate = terms.commission_rate,
+          .state = posting_state::open};
+}
+
 }  // namespace
 
 std::optional<offices::sales_terms> sales_terms_of(api::agency_cloud& all, account_id user) {
@@ -173,21 +194,8 @@ std::expected<chepiao::reply, account_sale_error> sell_on_account(
   auto const lock = lock_customer(all, order.account);
   auto const earlier = TRY(finished_postings(all, order.account));
   // A repeat that has overtaken its first request. The engine answers it, and takes no payment.
-  if (std::ranges::any_of(earlier, [&](sale_posting const& each) {
-        return each.order == order.order && each.payout.empty();
-      })) {
-    return TRY(pay({}));
-  }
-  auto row = with_commission({.user = terms.user,
-                              .customer = order.account,
-                              .order = order.order,
-                              .booking = order.booking(),
-                              .at = all.with.time.now(),
-                              .amount = order.due,
-                              .money = order.money,
-                              .commission_rate = terms.commission_rate,
-                              .state = posting_state::open},
-                             earlier);
+  if (has_charge(earlier, order.order)) return TRY(pay({}));
+  auto row = with_commission(new_charge(terms, order, order.due, all.with.time.now()), earlier);
   auto const cost = TRY(to_agency_units(all, row.amount - row.commission, row.money));
   auto const too_much = account_sale_error{refusal_code::insufficient_balance, cost};
   // The ledger decides. This only keeps hopeless attempts out of the tables.
@@ -204,6 +212,18 @@ std::expected<chepiao::reply, account_sale_error> sell_on_account(
   auto paid = pay(payment_of_charge(row));
   std::ignore = finish_charge(all, row);  // otherwise finish_open_charges() does it
   return TRY(std::move(paid));
+}
+
+result<void> note_sale_without_charge(api::agency_cloud& all,
+                                      offices::sales_terms const& terms,
+                                      order_view const& order) {
+  auto const lock = lock_customer(all, order.account);
+  auto const earlier = TRY(finished_postings(all, order.account));
+  if (has_charge(earlier, order.order)) return {};
+  auto row = with_commission(new_charge(terms, order, {}, all.with.time.now()), earlier);
+  row.state = posting_state::done;
+  TRY(store_posting(all, row));
+  return {};
 }
 
 std::optional<instant> charged_at(api::agency_cloud& all, order_view const& order) {

@@ -51,6 +51,11 @@ std::expected<chepiao::reply, account_sale_error> sell_on_account(
     order_view const& order,
     std::function<result<chepiao::reply>(payment_id)> const& pay);
 
+// Lists an order that vouchers have paid wholly among the user's sales, once. It earns nothing.
+result<void> note_sale_without_charge(api::agency_cloud&,
+                                      offices::sales_terms const&,
+                                      order_view const&);
+
 // When the order was paid on account.
 std::optional<instant> charged_at(api::agency_cloud&, order_view const&);
 

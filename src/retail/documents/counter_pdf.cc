@@ -99,6 +99,9 @@ void add_receipt(slip_layout& slip,
     slip.add_pair(t("receipt.change"), receipt.change);
   }
   slip.add_rule();
+  if (!receipt.reseller.empty()) {
+    slip.add_text(t("receipt.reseller", {{"name", receipt.reseller}}), 9);
+  }
   slip.add_text(t("receipt.note"), 7.5);
 }
 

@@ -24,6 +24,7 @@ struct cash_receipt {
   std::string change;
   bool is_unavailable = false;  // the cash records could not be read in time
   bool is_void = false;
+  std::string reseller{};  // the name of the one that sold the booking, if any
   // The rest is of the whole booking, and empty on the receipt of a part.
   using labelled_amount = std::pair<std::string, std::string>;
   std::vector<labelled_amount> elsewhere{};  // with `lines`, they add up to the total

@@ -177,8 +177,7 @@ std::string counter_refund_route(draft const& d) {
       paid += line.amount;
     }
   }
-  return d.say("email.payment.to_agency") +
-         (paid > d.update.paid_by_agency ? d.space() + at_counter : "");
+  return agency_refund_route(d) + (paid > d.update.paid_by_agency ? d.space() + at_counter : "");
 }
 
 // For what was not paid with vouchers.

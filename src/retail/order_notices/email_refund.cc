@@ -7,6 +7,10 @@
 namespace chepiao::booking_mail {
 namespace {
 
+std::string reseller_name(draft const& d) {
+  return d.buyers.reseller ? d.buyers.reseller(d.update.first_order().account) : "";
+}
+
 std::string refund_source_label(draft const& d, funding_source const& source) {
   if (source.method == payment_method::voucher) {
     auto const& code = d.buyers.voucher_code;
@@ -15,12 +19,22 @@ std::string refund_source_label(draft const& d, funding_source const& source) {
   }
   if (source.method == payment_method::balance) return d.say("shop.order.refundTo.balance");
   if (source.method != payment_method::counter) return d.say("shop.order.refundTo.online");
-  if (source.is_tender(kAgencyFundsCode)) return d.say("shop.order.refundTo.agency");
+  if (source.is_tender(kAgencyFundsCode)) {
+    auto const name = reseller_name(d);
+    return name.empty() ? d.say("shop.order.refundTo.agency")
+                        : d.say("shop.order.refundTo.reseller", {{"name", name}});
+  }
   if (source.tender.is_cash()) return d.say("shop.order.refundTo.cash");
   return source.tender.name.empty() ? d.say("shop.order.refundTo.card") : source.tender.name;
 }
 
 }  // namespace
+
+std::string agency_refund_route(draft const& d) {
+  auto const name = reseller_name(d);
+  return name.empty() ? d.say("email.payment.to_agency")
+                      : d.say("email.payment.to_reseller", {{"name", name}});
+}
 
 void add_refund_news(draft& d) {
   auto const amount = returned_by(d.update) - credited_by(d.update);
@@ -47,7 +61,7 @@ void add_refund_news(draft& d) {
   if (split.size() > 1) block.rows.push_back({d.say("email.payment.refund"), d.money(amount)});
   auto const to_agency = std::ranges::count_if(
       split, [](funding_share const& each) { return each.source.is_tender(kAgencyFundsCode); });
-  if (to_agency > 0) d.add(d.say("email.payment.to_agency"));
+  if (to_agency > 0) d.add(agency_refund_route(d));
   if (std::ranges::count(split, payment_method::counter, [](funding_share const& each) {
         return each.source.method;
       }) > to_agency) {

@@ -29,6 +29,8 @@ struct buyer_lookup {
   std::function<booking_link(booking_view const&, std::string const& recipient)> link;
   // Null for emails that are sent on request, which may go to any address.
   std::function<std::string(voucher_id)> voucher_code{};
+  // The name of the reseller that sold to this buyer, or empty. May be null.
+  std::function<std::string(account_id)> reseller{};
 };
 buyer_lookup buyer_lookup_in(identity const&);
 

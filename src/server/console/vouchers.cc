@@ -21,6 +21,7 @@
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
 #include "server/console/approvals/within_limit.h"
+#include "server/console/counter/reseller_cash.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
@@ -113,6 +114,7 @@ api_result<order_response> redeem_any_voucher(request_context const& c,
   auto const decided =
       TRY(submit_for_owner(c, command, std::to_string(std::to_underlying(command.voucher))));
   c.payments.recheck(order.order);
+  TRY(note_sale_by_voucher(c, decided.order));
   return order_response{masked_order_json(c, decided.order), decision_headers(c, decided)};
 }
 

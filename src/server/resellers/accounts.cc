@@ -36,18 +36,33 @@ namespace chepiao::api::resellers {
 namespace {
 
 constexpr auto kSalesPerPage = std::size_t{25};
+constexpr auto kOwedRefundsMax = std::size_t{100};
+
+contract::OwedRefund owed_refund_json(request_context const& c, offices::sale_posting const& row) {
+  return {.booking_id = to_text(row.booking),
+          .reference = to_text(reference_of(row.booking)),
+          .since = c.local(row.at),
+          .amount = contract::money(minor_units{} - row.amount, row.money)};
+}
 
 contract::Reseller reseller_json(request_context const& c,
                                  offices::member const& member,
                                  offices::sales_terms const& terms) {
   auto const funds = c.agencies->tasks.money().balance(member.account);
+  auto const [total, oldest] = c.agencies->back.file.read([&](sql::connection& db) {
+    return std::pair{offices::total_owed(db, member.account),
+                     offices::owed_refunds(db, member.account, kOwedRefundsMax)};
+  });
   return {.user = member.username,
           .company = member.contact.company,
           .commission_rate = terms.commission_rate,
           .active = terms.is_active,
           .balance = funds_json(c, funds.cash),
           .credit_limit = funds_json(c, funds.credit),
-          .available = funds_json(c, funds.cash + funds.credit)};
+          .available = funds_json(c, funds.cash + funds.credit),
+          .refunds_owed = contract::money(total, agency::ledger_currency(*c.agencies)),
+          .owed_refunds = contract::list_of(
+              oldest, [&](auto const& each) { return owed_refund_json(c, each); })};
 }
 
 result<contract::Resellers> list_resellers(request_context const& c) {
@@ -168,10 +183,12 @@ result<contract::ResellerSale> sale_json(request_context const& c,
       [&](sql::connection& db) { return offices::postings_of(db, first.customer); });
   auto paid = minor_units{};
   auto refunded = minor_units{};
+  auto owed = minor_units{};
   auto commission = minor_units{};
   for (auto const& each : postings) {
     paid += each.amount;
     if (!each.payout.empty()) refunded = refunded - each.amount;
+    if (each.is_owed()) owed = owed - each.amount;
     commission += each.commission;
   }
   auto const current = std::ranges::find(booking.orders.rbegin(), booking.orders.rend(),
@@ -182,6 +199,7 @@ result<contract::ResellerSale> sale_json(request_context const& c,
       .sold_at = c.local(first.at),
       .paid = contract::money(paid, first.money),
       .refunded = contract::money(refunded, first.money),
+      .owed = contract::money(owed, first.money),
       .commission = contract::money(commission, first.money),
       .commission_rate = first.commission_rate,
       .disrupted = is_disrupted_sale(c, booking),

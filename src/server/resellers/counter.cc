@@ -19,6 +19,7 @@
 #include "platform/i18n/local_format.h"
 #include "sales/command/refusals.h"
 #include "server/common/caller.h"
+#include "server/console/counter/after_sale.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/orders/order_json.h"
 #include "server/console/orders/order_search.h"
@@ -98,9 +99,7 @@ result<with_headers<contract::CounterResult>> void_account_sale(request_context 
   auto const command = void_sale{
       .order = order.order, .staff = c.caller, .until = *paid_at + c.catalog.limits.void_window};
   auto const decided = TRY(console::submit_as_staff(c, command, "void"));
-  auto body = contract::CounterResult();
-  body.order = console::masked_order_json(c, decided.order);
-  body.cash_paid_out = body.cash_due = contract::money({}, order.money);
+  auto body = TRY(console::pay_out_due(c, decided.order, tender_scope::cash));
   return with_headers<contract::CounterResult>{std::move(body), decision_headers(c, decided)};
 }
 

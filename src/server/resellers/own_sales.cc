@@ -23,8 +23,8 @@ namespace {
 
 // The operations of the role whose path names no order. Each finds only what is the caller's.
 constexpr auto kWithoutOrder = std::to_array<std::string_view>(
-    {"listTenders", "quoteCounterOrder", "createCounterOrder", "searchOrders", "getOwnReseller",
-     "listOwnResellerSales", "getOwnStatement"});
+    {"listTenders", "quoteCounterOrder", "createCounterOrder", "createCounterCardOrder",
+     "searchOrders", "getOwnReseller", "listOwnResellerSales", "getOwnStatement"});
 
 bool names_order(contract::operation const& operation) {
   return operation.pattern.starts_with("/api/v1/admin/orders/{id}") ||
@@ -43,8 +43,12 @@ result<void> check_own_order(request_context const& c) {
 
 result<void> admit_reseller(request_context const& c) {
   auto const terms = TRY(own_terms(c));
-  if (names_order(c.operation)) return check_own_order(c);
-  if (c.operation.id != "createCounterOrder") return {};
+  auto const id = c.operation.id;
+  if (names_order(c.operation)) {
+    TRY(check_own_order(c));
+    return id == "redeemAnyVoucher" ? check_may_sell(c, terms) : result<void>{};
+  }
+  if (id != "createCounterOrder" && id != "createCounterCardOrder") return {};
   TRY(check_may_sell(c, terms));
   auto const guest = c.accounts.guests().id_for(c.caller, TRY(idempotency_key(c.request)));
   return agency::claim_customer(*c.agencies, c.caller, guest);

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "agency/service/open_sales.h"
 #include "platform/base/order_reference.h"
 #include "retail/payment/payment_counter.h"
 #include "server/common/order_legs_text.h"
@@ -70,6 +71,18 @@ std::string_view journey_status_name(party_journey const& journey) {
   return journey.remedies || std::ranges::any_of(journey.legs, is_free) ? "disrupted" : "confirmed";
 }
 
+// A compensated ticket can be neither refunded nor changed, so it is not shown as free.
+std::vector<journey_leg> legs_as_shown(found_booking const& booking, party_journey const& journey) {
+  auto const is_compensated = [&](ticket_id id) {
+    return (listed_tickets(booking.find(id.order)->compensated) >> id.index & 1U) != 0;
+  };
+  auto out = journey.legs;
+  for (auto& leg : out) {
+    if (std::ranges::all_of(leg.tickets, is_compensated)) leg.route.fee_free = false;
+  }
+  return out;
+}
+
 // Namesakes without documents share a passenger id, so people are told apart by the document key.
 contract::rendered_json journey_passenger_json(order_text const& renderer,
                                                found_booking const& booking,
@@ -121,12 +134,26 @@ contract::BookingJourney booking_journey_json(public_context const& c,
       .to = station_ref_json(journey.legs.back().route.current().to.station),
       .status = journey_status_name(journey),
       .passengers = contract::list_of(journey.passengers, passenger_json),
-      .legs = journey_legs_json(c, journey.legs)};
+      .legs = journey_legs_json(c, legs_as_shown(booking, journey))};
   if (journey.remedies) out.remedies = remedies_json(journey, booking.orders.front().money);
   auto const [progress, leg] = journey.position_at(c.time.now());
   auto const is_paid = booking.orders.front().status != order_status::reserved;
   out.progress = progress_name(is_paid ? progress : journey_progress::not_begun);
   out.current_leg = is_paid ? leg + 1 : 1;
+  return out;
+}
+
+std::optional<contract::BookingSeller> booking_seller_json(request_context const& c,
+                                                           found_booking const& booking) {
+  auto const is_paid_in_person = std::ranges::any_of(booking.money, [](money_line const& line) {
+    return line.what == money_move::paid && line.method == payment_method::counter;
+  });
+  if (!is_paid_in_person || c.agencies == nullptr) return std::nullopt;
+  auto const seller = agency::reseller_of(*c.agencies, booking.owner());
+  if (!seller) return std::nullopt;
+  auto out = contract::BookingSeller();
+  out.name = seller->name;
+  for (auto const each : seller->orders) out.order_ids.emplace_back(to_text(each));
   return out;
 }
 
@@ -151,6 +178,7 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
   auto const unpaid = c.payments.unpaid_refunds_of(booking.orders);
   if (unpaid.delayed > minor_units{}) out.refund_delayed = money(unpaid.delayed);
   if (unpaid.held > minor_units{}) out.refund_held = money(unpaid.held);
+  out.reseller = booking_seller_json(c, booking);
   if (booking.no_credit) out.no_credit = true;
   return out;
 }

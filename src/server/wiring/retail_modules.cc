@@ -6,6 +6,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "agency/service/open_sales.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/base/await_result.h"
 #include "platform/base/failure.h"
@@ -22,10 +23,16 @@ namespace {
 
 constexpr auto kWatchOrdersMax = std::size_t{100};
 
-buyer_lookup buyers_with_voucher_codes(identity const& accounts) {
+buyer_lookup buyers_for_notices(identity const& accounts,
+                                std::atomic<api::agency_cloud*> const& agencies) {
   auto out = buyer_lookup_in(accounts);
   out.voucher_code = [&accounts](voucher_id id) {
     return api::voucher_code(accounts.signature(), id);
+  };
+  out.reseller = [&agencies](account_id buyer) {
+    auto* const all = agencies.load();
+    auto const seller = all != nullptr ? agency::reseller_of(*all, buyer) : std::nullopt;
+    return seller ? seller->name : "";
   };
   return out;
 }
@@ -168,7 +175,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .box = notify.post.box(),
               .who = std::bind_front(&notify_module::recipients, &notify),
               .read_journal = journal_of(sales).read,
-              .buyers = buyers_with_voucher_codes(accounts),
+              .buyers = buyers_for_notices(accounts, agencies),
               .sales = &sales},
              resumes_after},
       outbox_{notify.post.box()},

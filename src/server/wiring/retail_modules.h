@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -20,6 +21,10 @@
 #include "server/wiring/notify_module.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
+
+namespace chepiao::api {
+struct agency_cloud;
+}
 
 namespace chepiao::app {
 
@@ -66,6 +71,8 @@ class order_notices_module final : public server_module {
   void start() override;
   void stop() override { writer.stop(); }
 
+  // Set once they have started. Until then an email names no reseller.
+  std::atomic<api::agency_cloud*> agencies{};
   std::uint64_t const resumes_after;  // a journal position
   order_letters writer;
 

@@ -177,6 +177,7 @@ void server::start() {
                    &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &agencies}) {
     each->start();
   }
+  order_notices.agencies = agencies.state();
   for (auto const& each : risk_exemptions_in_force(back_office.records, env.time.now())) {
     abuse.filter.watch().excuse(each.account, each.until, env.time.now());
   }

@@ -65,7 +65,9 @@ export default async function ({ open, step, t }) {
     refund = minorUnits(await shownAmount(kiosk, 'quote'))
     await kiosk.page.keyboard.press('Enter')
     await focused(kiosk, kiosk.button(t('c.counter.done')))
+    assert.equal(minorUnits(await shownAmount(kiosk, 'hand-over')), refund)
     await kiosk.inspect('refunded')
+    await kiosk.button(t('c.counter.done')).click()
   })
 
   await step('it reads and saves its statement', async () => {
@@ -98,5 +100,24 @@ export default async function ({ open, step, t }) {
     await admin.page.getByRole('link', { name: 'kiosk' }).click()
     assert.equal(await shownAmount(admin, 'closing'), await shownAmount(kiosk, 'closing'))
     await admin.inspect('reseller')
+  })
+
+  await step("the kiosk hands over the operator's refund, and the operator sees it", async () => {
+    await admin.api('POST', `/admin/counter/orders/${sale.orderId}/fee-returns`, { reason: 'other' })
+    await admin.goto('/resellers/kiosk')
+    await admin.page.locator('[data-owed-refunds]').getByText(sale.reference).waitFor()
+    await admin.inspect('owed')
+    await kiosk.goto('/reseller')
+    await kiosk.page.locator('[data-owed-refunds]').waitFor()
+    await kiosk.inspect('to-hand-over')
+    await kiosk.page.locator('[data-owed-refunds]').getByRole('link', { name: sale.reference }).click()
+    await kiosk.button(t('c.counter.payOut')).waitFor()
+    await kiosk.inspect('due')
+    await kiosk.button(t('c.counter.payOut')).click()
+    await kiosk.page.getByRole('dialog').getByRole('button', { name: t('c.counter.payOut') }).click()
+    await kiosk.page.locator('[data-amount=handed-over]').nth(1).waitFor()
+    await admin.goto(`/counter/orders/${sale.orderId}`)
+    assert.equal(minorUnits(await admin.page.locator('[data-amount=handed-over]').nth(1).innerText()), price - refund)
+    await admin.inspect('handed-over')
   })
 }

@@ -4827,7 +4827,7 @@ export interface paths {
         get?: never;
         /**
          * Set up a reseller, or change its terms
-         * @description With `password` it creates an agency user; without, the user must exist and must not be staff. The user gets the role `agency_reseller`, whose counter operations reach only their own sales: any other order is refused as `unknown_order`. Their payments are charged to their agency funds, whatever the `tenders`, or refused as `insufficient_balance`.
+         * @description With `password` it creates an agency user; without, the user must exist and must not be staff. The user gets the role `agency_reseller`, whose counter operations reach only their own sales: any other order is refused as `unknown_order`. Their payments are charged to their agency funds, whatever the `tenders`, or refused as `insufficient_balance`. Their payouts need no shift, and hand over what their funds got back. They sell passes only to walk-ins, and no gift cards.
          */
         put: operations["putReseller"];
         post?: never;
@@ -9684,7 +9684,7 @@ export interface components {
                 /** @description What was said and no task can ask for. */
                 unused: string[];
             }[];
-            /** @description Why nothing is proposed, as a question to the user. A write is proposed only if every word was understood. */
+            /** @description Why nothing is proposed, as a question to the user. Only `not_offered` and `unclear_option` come with proposals, which lack those words. */
             question?: {
                 /** @description A stable name for the reason, such as `negated` (docs/agencies/text-entry.md). */
                 code: string;
@@ -10139,7 +10139,7 @@ export interface components {
             done: number;
             enrolled: boolean;
             failed: number;
-            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`. */
+            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`, `refund_pnr`. */
             features: string[];
             group: string;
             kind: string;
@@ -10204,7 +10204,7 @@ export interface components {
             done: number;
             enrolled: boolean;
             failed: number;
-            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`. */
+            /** @description What its program declared when it last registered: `booking_options`, `change_ticket`, `refund_pnr`. */
             features: string[];
             group: string;
             history: components["schemas"]["AgencyTerminalChange"][];
@@ -10907,6 +10907,12 @@ export interface components {
             refunded: components["schemas"]["Money"];
             /** @description Where the refunds went, apart from those as credit. Absent without any, and for some bookings of earlier releases. */
             refunded_to?: components["schemas"]["RefundShare"][];
+            /** @description The reseller that sold the booking, if any. Refunds to `agency.funds` are collected there. */
+            reseller?: {
+                name: string;
+                /** @description The orders that were paid there. */
+                order_ids: string[];
+            };
         };
         BookingRefund: {
             /** @description The money goes to a voucher, not back to where it came from. */
@@ -11081,6 +11087,8 @@ export interface components {
             pnr?: string;
             /** @description From 1 (most urgent) to 5. */
             priority?: number | string;
+            /** @description For a train: `true` refunds issued tickets, less their fees. Without it a ticketed PNR is refused. */
+            refund?: boolean | string;
             requestId?: string;
             sign?: string;
             /** @enum {string} */
@@ -11567,7 +11575,7 @@ export interface components {
             days: {
                 books: {
                     /** @enum {string} */
-                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill" | "counter_tenders";
+                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill" | "counter_tenders" | "agency_funds";
                     balance: components["schemas"]["Money"];
                     change: components["schemas"]["Money"];
                 }[];
@@ -14832,10 +14840,18 @@ export interface components {
             paid_out: components["schemas"]["Money"];
             /** @description The reseller that sold the booking, if any. The passenger collects refunds of its payments there. */
             reseller?: {
+                /** @description The refunds that it has handed over. */
+                hand_overs: {
+                    amount: components["schemas"]["Money"];
+                    /** Format: date-time */
+                    at: string;
+                }[];
                 /** @description Its company, or else its username. */
                 name: string;
                 /** @description The orders that it paid for. */
                 order_ids: string[];
+                /** @description Refunds that it has yet to hand to the passenger. For the reseller itself this is `due`. */
+                owed: components["schemas"]["Money"];
             };
             /** @description What goodwill can give back, by order. */
             returnable_fees: {
@@ -16042,6 +16058,16 @@ export interface components {
             commission_rate: number;
             company: string;
             credit_limit: components["schemas"]["Money"];
+            /** @description The oldest 100 of them. */
+            owed_refunds: {
+                amount: components["schemas"]["Money"];
+                booking_id: string;
+                reference: string;
+                /** Format: date-time */
+                since: string;
+            }[];
+            /** @description Refunds that its account has got and that it has yet to hand to passengers, with `payOutCash`. */
+            refunds_owed: components["schemas"]["Money"];
             user: string;
         };
         Resellers: {
@@ -16057,6 +16083,8 @@ export interface components {
             disrupted: boolean;
             /** @description Its current order. Names are masked. */
             order: components["schemas"]["Order"];
+            /** @description The part of `refunded` that is not handed over yet. */
+            owed: components["schemas"]["Money"];
             /** @description What the reseller was charged for it, less refunds. */
             paid: components["schemas"]["Money"];
             reference: string;
@@ -22911,6 +22939,8 @@ export interface operations {
     getClosedDays: {
         parameters: {
             query?: {
+                /** @description `true` moves fares that were charged to agencies and resellers from `counter` to `agency_funds`, so that `counter` is cash. */
+                agency_funds?: boolean;
                 /** @description `next_cursor` of the page before. */
                 cursor?: string;
                 /** @description The maximum number of days. */
@@ -22940,6 +22970,8 @@ export interface operations {
     getClosedDaysCsv: {
         parameters: {
             query?: {
+                /** @description `true` moves fares that were charged to agencies and resellers from `counter` to `agency_funds`, so that `counter` is cash. */
+                agency_funds?: boolean;
                 /** @description `next_cursor` of the page before. */
                 cursor?: string;
                 /** @description The maximum number of days. */

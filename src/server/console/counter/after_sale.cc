@@ -10,7 +10,6 @@
 
 #include <fmt/format.h>
 
-#include "agency/service/open_sales.h"
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/records/fee_vouchers.h"
@@ -22,6 +21,7 @@
 #include "server/common/caller.h"
 #include "server/common/waiver_names.h"
 #include "server/console/counter/counter_sale.h"
+#include "server/console/counter/reseller_cash.h"
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
@@ -106,8 +106,14 @@ result<std::uint64_t> payout_identity(request_context const& c, std::uint64_t st
 // By the tender's code, which is empty for cash.
 using tender_sums = std::map<std::string, minor_units>;
 
-result<tender_sums> due_at_counter(request_context const& c, std::span<order_id const> orders) {
+result<tender_sums> due_at_counter(request_context const& c,
+                                   order_view const& order,
+                                   std::span<order_id const> orders) {
   auto sums = tender_sums{};
+  if (is_reseller_calling(c)) {
+    if (auto const cash = reseller_cash_of(c, order)) sums[""] = cash->owed;
+    return sums;
+  }
   for (auto const& each : TRY(c.counter.payouts.due(orders, tender_scope::all))) {
     sums[each.reference] += each.amount;
   }
@@ -129,7 +135,9 @@ std::vector<contract::TenderAmount> other_tenders_json(request_context const& c,
 
 // An automatic shift has no counted float to pay from. Refusal: shift_required.
 result<std::vector<cash_movement>> pay_from_drawer(request_context const& c,
+                                                   order_view const& order,
                                                    cash_payout_request request) {
+  if (is_reseller_calling(c)) return hand_over_refunds(c, order, request.identity);
   auto const shift_stays = std::shared_lock{c.counter.drawers};
   auto const shift = c.counter.shifts.open_shift_of(request.clerk);
   request.has_drawer = shift && !shift->is_automatic;
@@ -144,7 +152,7 @@ result<contract::CounterResult> counter_result_json(request_context const& c,
   for (auto const& each : payouts) {
     paid_out[each.tender.code] += minor_units{} - each.amount;
   }
-  auto due = TRY(due_at_counter(c, orders));
+  auto due = TRY(due_at_counter(c, order, orders));
   return contract::CounterResult{.order = masked_order_json(c, order),
                                  .cash_paid_out = contract::money(paid_out[""], order.money),
                                  .cash_due = contract::money(due[""], order.money),
@@ -162,11 +170,12 @@ result<counter_response> finish_after_sale(request_context const& c,
   if (query.pay_out && caller_may(c, "payOutCash") &&
       decided.order.status != order_status::reserved) {
     auto const id = TRY(payout_identity(c, decided.order.refunded));
-    auto const paid = pay_from_drawer(c, {.orders = orders,
-                                          .clerk = c.caller,
-                                          .identity = id,
-                                          .may_be_repeat = decided.replayed,
-                                          .scope = tender_scope_named(query.tenders)});
+    auto const paid = pay_from_drawer(c, decided.order,
+                                      {.orders = orders,
+                                       .clerk = c.caller,
+                                       .identity = id,
+                                       .may_be_repeat = decided.replayed,
+                                       .scope = tender_scope_named(query.tenders)});
     if (paid || paid.error().code != refusal_code::shift_required) {  // otherwise it stays due
       paid_out = TRY(paid);
     }
@@ -259,13 +268,18 @@ bool may_offer_void(request_context const& c, order_view const& order) {
 }
 
 std::optional<contract::BookingReseller> reseller_json(request_context const& c,
-                                                       account_id customer) {
-  auto const seller =
-      c.agencies != nullptr ? agency::reseller_of(*c.agencies, customer) : std::nullopt;
-  if (!seller) return std::nullopt;
+                                                       order_view const& order) {
+  auto const cash = reseller_cash_of(c, order);
+  if (!cash) return std::nullopt;
   auto out = contract::BookingReseller();
-  out.name = seller->name;
-  for (auto const each : seller->orders) out.order_ids.emplace_back(to_text(each));
+  out.name = cash->name;
+  for (auto const each : cash->orders) out.order_ids.emplace_back(to_text(each));
+  out.owed = contract::money(cash->owed, order.money);
+  for (auto const& each : cash->movements) {
+    if (each.kind != cash_kind::payout) continue;
+    out.hand_overs.push_back({.at = c.local(each.at),
+                              .amount = contract::money(minor_units{} - each.amount, each.money)});
+  }
   return out;
 }
 
@@ -274,7 +288,7 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
   auto const shown = TRY(orders_in_scope(c, query.scope));
   auto const& order = shown.front();
   auto const orders = TRY(cash_orders_of(c, order));
-  auto due = TRY(due_at_counter(c, orders));
+  auto due = TRY(due_at_counter(c, order, orders));
   auto out = contract::OrderCash();
   out.up_to_date = c.sums.catch_up();
   auto cash = cash_totals{};
@@ -284,7 +298,7 @@ result<contract::OrderCash> get_order_cash(request_context const& c,
       out.movements.push_back(cash_movement_json(c, each, true));
     }
   }
-  out.reseller = reseller_json(c, order.account);
+  out.reseller = reseller_json(c, order);
   out.taken = contract::money(cash.taken, order.money);
   out.paid_out = contract::money(cash.paid_out, order.money);
   out.due = contract::money(due[""], order.money);
@@ -315,8 +329,8 @@ result<contract::CounterResult> pay_out_due(request_context const& c,
                                             tender_scope scope) {
   auto const id = TRY(payout_identity(c, 0));
   auto const orders = TRY(cash_orders_of(c, order));
-  auto const paid = TRY(
-      pay_from_drawer(c, {.orders = orders, .clerk = c.caller, .identity = id, .scope = scope}));
+  auto const paid = TRY(pay_from_drawer(
+      c, order, {.orders = orders, .clerk = c.caller, .identity = id, .scope = scope}));
   return counter_result_json(c, order, orders, paid);
 }
 

@@ -1,13 +1,17 @@
 #include "server/console/counter/receipt.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <utility>
+#include <vector>
 
 #include "back_office/reporting/reporting_store.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
 #include "platform/text/scan.h"
 #include "retail/payment/payment_counter.h"
+#include "sales/event/tender_names.h"
+#include "server/console/counter/reseller_cash.h"
 #include "server/console/counter/shift_view.h"
 #include "server/endpoint/booking_access.h"
 #include "server/v1/invoice_maker.h"
@@ -76,6 +80,18 @@ void add_receipt_taxes(cash_receipt& out,
   }
 }
 
+std::vector<cash_movement> receipt_movements(request_context const& c,
+                                             std::span<order_view const> orders,
+                                             std::optional<reseller_cash> const& reseller) {
+  auto out = as_corrected(order_cash_movements(c, orders));
+  if (!reseller) return out;
+  for (auto const& each : reseller->movements) {
+    if (std::ranges::count(orders, each.order, &order_view::order) > 0) out.push_back(each);
+  }
+  std::ranges::stable_sort(out, {}, &cash_movement::at);
+  return out;
+}
+
 }  // namespace
 
 result<cash_receipt> receipt_of(request_context const& c,
@@ -89,7 +105,9 @@ result<cash_receipt> receipt_of(request_context const& c,
     return out;
   }
   auto paid = std::optional<minor_units>{};
-  for (auto const& each : as_corrected(order_cash_movements(c, orders))) {
+  auto const reseller = reseller_cash_of(c, orders.front());
+  if (reseller) out.reseller = reseller->name;
+  for (auto const& each : receipt_movements(c, orders, reseller)) {
     auto const is_payout = each.amount < minor_units{};
     out.lines.push_back({.time = numeric_time(each.at, c.schedule.operator_offset(each.at), in),
                          .is_payout = is_payout,
@@ -98,15 +116,16 @@ result<cash_receipt> receipt_of(request_context const& c,
                          .tender = each.tender.code,
                          .tender_name = each.tender.name});
     out.is_void = out.is_void || each.kind == cash_kind::voided;
-    if (!is_payout && each.tender.is_cash()) {
+    if (!is_payout && (each.tender.is_cash() || each.tender.code == kAgencyFundsCode)) {
       paid = each.amount;
     }
   }
   auto const booking = load_booking(c, orders.front().order, std::nullopt);
   if (booking && booking->refunds && booking->orders.size() == orders.size()) {
     out.seller = c.version.invoicing.seller;
-    add_receipt_total(out, *booking, *booking->refunds,
-                      c.payments.unpaid_refunds_of(booking->orders), in);
+    auto refunds = *booking->refunds;
+    if (reseller) refunds.due_at_counter += reseller->owed;
+    add_receipt_total(out, *booking, refunds, c.payments.unpaid_refunds_of(booking->orders), in);
     add_receipt_taxes(out, c, *booking, in);
   }
   if (tendered_text) {

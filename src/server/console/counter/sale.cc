@@ -17,12 +17,14 @@
 #include "platform/base/await_result.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
+#include "sales/offer/travel_order.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/order_text.h"
 #include "server/common/quote_token.h"
 #include "server/common/refusals.h"
 #include "server/console/counter/counter_sale.h"
+#include "server/console/counter/reseller_cash.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
@@ -86,6 +88,7 @@ result<v1::new_order> read_counter_order(request_context const& c) {
   if (auto const code = TRY(v1::read_promo_code(body))) {
     order.promo = promo_claim{.code = *code, .by_guest = true};
   }
+  if (is_reseller_calling(c)) TRY(check_travel_order(c.schedule, order.legs));
   TRY(check_pass_holders(c, order));
   return order;
 }
@@ -207,6 +210,8 @@ result<account_id> card_buyer(request_context const& c,
                               contract::NewCounterCardOrder const& body,
                               std::string_view key) {
   if (!body.username) return c.accounts.guests().id_for(c.caller, key);
+  // A reseller reaches only the walk-ins that it has served.
+  if (is_reseller_calling(c)) return refuse(refusal_code::not_allowed, "username");
   if (body.email || body.phone) return refuse(refusal_code::invalid_field, "username");
   return customer_named(c, *body.username);
 }
@@ -232,6 +237,11 @@ result<order_response> create_counter_card_order(
   auto request = TRY(v1::read_card_order(c, body.card));
   auto& order = request.command;
   auto const& holder = request.holder;
+  // Only the operator's staff may see a gift card's code.
+  if (is_reseller_calling(c) &&
+      c.catalog.products.find(order.product, product_kind::gift_card) != nullptr) {
+    return refuse(refusal_code::product_not_offered, "product");
+  }
   order.account = TRY(card_buyer(c, body, key));
   order.order = c.random.next_order_id(c.time.now());
   auto const contact = TRY(walk_in_contact(body));

@@ -80,6 +80,6 @@ const refunds = computed(() => {
         <UiButton variant="danger" class="max-sm:w-full" @click="refunding = ticket_ids">{{ $t(label) }}</UiButton>
       </div>
     </div>
-    <RefundDialog v-if="refunding" :booking-id="booking.booking_id" :tickets="ticketsOf(booking, refunding).filter(({ status }) => status === 'TICKETED')" :no-credit="booking.money.no_credit" :preselected="refunding" @close="refunding = undefined" />
+    <RefundDialog v-if="refunding" :booking-id="booking.booking_id" :tickets="ticketsOf(booking, refunding).filter(({ status }) => status === 'TICKETED')" :no-credit="booking.money.no_credit" :reseller="booking.money.reseller?.name" :preselected="refunding" @close="refunding = undefined" />
   </section>
 </template>

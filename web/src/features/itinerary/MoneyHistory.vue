@@ -2,12 +2,12 @@
 // The payments, refunds and fees of a booking, and what it has cost in the end.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Booking, Schemas } from '@/api/types'
+import type { Booking } from '@/api/types'
 import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
 import { moneyLineName } from './moneyLineName'
 import { unpaidRefund } from './unpaidRefund'
 
-const { booking } = defineProps<{ booking: Booking; reseller?: Schemas['OrderCash']['reseller'] }>()
+const { booking } = defineProps<{ booking: Booking }>()
 const money = computed(() => booking.money)
 const unpaid = computed(() => unpaidRefund(booking))
 // The history counts a discount that the other tickets lost as a fee.
@@ -30,7 +30,7 @@ function labelOf(index: number): string {
       <dt>
         {{ labelOf(index) }}
         <span class="block text-sm text-muted">
-          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ reseller?.order_ids.includes(order_id ?? '') ? reseller.name : $t(`statement.methods.${method}`) }}</template>
+          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ money.reseller?.order_ids.includes(order_id ?? '') ? money.reseller.name : $t(`statement.methods.${method}`) }}</template>
         </span>
       </dt>
       <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText({ ...total, amount: Math.abs(total.amount) }) }}</dd>

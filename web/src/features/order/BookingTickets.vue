@@ -83,6 +83,7 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
       :tickets="refundable"
       :preselected="refunding"
       :no-credit="booking.money.no_credit"
+      :reseller="booking.money.reseller?.name"
       @close="refunding = undefined"
     />
     <component :is="editing.kind === 'seat' ? SeatDialog : ExtrasDialog" v-if="editing" :booking="booking" :ticket="editing.ticket" @close="editing = undefined" />

@@ -4,7 +4,7 @@ export type RefundShare = Schemas['RefundShare']
 
 // The tender of a refund that goes to the funds of the agency that paid.
 export const agencyFunds = 'agency.funds'
-export const agencyShare = (shares?: RefundShare[]) => shares?.find(({ tender }) => tender?.code === agencyFunds)
+export const agencyShare = (shares?: readonly RefundShare[]) => shares?.find(({ tender }) => tender?.code === agencyFunds)
 
 // Where a part of a refund goes.
 export function shareName({ method, tender, voucher, unusable }: RefundShare, t: (key: string, values: Record<string, unknown>) => string): string {

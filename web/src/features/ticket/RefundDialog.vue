@@ -17,7 +17,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import TicketChoice from './TicketChoice.vue'
 
-const { bookingId, tickets, preselected } = defineProps<{ bookingId: string; tickets: readonly Ticket[]; preselected: readonly string[]; noCredit?: boolean }>()
+const { bookingId, tickets, preselected } = defineProps<{ bookingId: string; tickets: readonly Ticket[]; preselected: readonly string[]; noCredit?: boolean; reseller?: string }>()
 const emit = defineEmits<{ close: [] }>()
 
 const { run: refund, pending, problem } = useOrderActions(() => bookingId).refund
@@ -52,7 +52,7 @@ async function confirm(): Promise<void> {
       <DiscountChanges :quote="quote" />
       <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
-      <RefundShares :shares="quote.refunded_to" class="mt-2" />
+      <RefundShares :shares="quote.refunded_to" :reseller="reseller" class="mt-2" />
       <UiNotice v-if="quote.refunded_to?.some(({ unusable }) => unusable)" tone="warn" class="mt-2">{{ $t('order.refundTo.unusableAdvice') }}</UiNotice>
       <p v-if="quote.refunded_to?.some(({ voucher, unusable }) => voucher && !unusable)" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
     </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The money of a booking, and its orders if it has several.
-import type { Booking, Schemas } from '@/api/types'
+import type { Booking } from '@/api/types'
 import MoneyHistory from '@/features/itinerary/MoneyHistory.vue'
 import { money } from '@/i18n/format'
 import { useFormat } from '../../composables/useFormat'
@@ -10,12 +10,12 @@ import OrderStatusTag from '../orders/OrderStatusTag.vue'
 import { tagStatus } from '../orders/orderText'
 import { isReissued } from './bookingState'
 
-defineProps<{ booking: Booking; reseller?: Schemas['OrderCash']['reseller'] }>()
+defineProps<{ booking: Booking }>()
 const format = useFormat()
 </script>
 
 <template>
-  <PageSection v-if="booking.money.history.length" :heading="$t('c.counter.history.money')"><MoneyHistory :booking="booking" :reseller="reseller" /></PageSection>
+  <PageSection v-if="booking.money.history.length" :heading="$t('c.counter.history.money')"><MoneyHistory :booking="booking" /></PageSection>
   <PageSection v-if="booking.orders.length > 1" :heading="$t('c.counter.history.orders')">
     <ol class="-my-2 divide-y divide-line">
       <li v-for="order in booking.orders" :key="order.order_id" class="flex items-start justify-between gap-4 py-2">

@@ -4,10 +4,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
-import { agencyShare } from '@/features/order/refundShare'
 import WishList from '@/features/waitlist/WishList.vue'
-import { money } from '@/i18n/format'
-import { useAccessStore } from '@/stores/access'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useFormat } from '../../composables/useFormat'
 import PageSection from '../../ui/PageSection.vue'
@@ -17,8 +14,6 @@ const { booking } = defineProps<{ booking: Booking }>()
 
 const { t } = useI18n()
 const format = useFormat()
-const access = useAccessStore()
-const toHandOver = computed(() => (access.isReseller ? agencyShare(booking.money.refunded_to) : undefined))
 const waiting = computed(() => (allTickets(booking).length ? undefined : booking.orders[0]?.waits_for))
 
 const sentences = computed(() => {
@@ -43,6 +38,5 @@ const sentences = computed(() => {
   <UiNotice v-if="sentences.length" tone="info" class="space-y-1">
     <p v-for="sentence in sentences" :key="sentence">{{ sentence }}</p>
   </UiNotice>
-  <UiNotice v-if="toHandOver" tone="warn">{{ $t('c.resellers.refundedText', { amount: money(toHandOver.amount) }) }}</UiNotice>
   <PageSection v-if="waiting" :heading="$t('waitlist.waitingFor')"><WishList :wishes="waiting.wishes" /></PageSection>
 </template>

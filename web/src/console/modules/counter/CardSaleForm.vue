@@ -8,6 +8,7 @@ import { startDays } from '@/features/card/passRules'
 import { passengerErrors } from '@/features/passenger/passengerRules'
 import { descriptionOf, nameOf, productText as pt } from '@/features/product/productText'
 import { dayText, money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import FormField from '../../ui/FormField.vue'
@@ -39,6 +40,7 @@ const product = computed(() => props.cards.find((card) => card.code === code.val
 const isPass = computed(() => product.value?.kind === 'pass')
 const holders = ref([salePassenger(order.resumed?.card.holder)])
 const typed = reactive({ first_day: order.resumed?.card.first_day ?? '', username: order.resumed?.username ?? '', email: order.resumed?.email ?? '' })
+const { isReseller } = useAccessStore()
 const tried = ref(false)
 
 const today = computed(() => store.settings?.today)
@@ -111,7 +113,7 @@ defineExpose({ isBusy: computed(() => order.pending.value || order.isUncertain.v
         <PassengerRows v-if="isPass" ref="rows" v-model="holders" :errors="[holderErrors]" class="mb-3" is-holder />
         <div class="grid items-start gap-3 md:auto-cols-fr md:grid-flow-col">
           <FormField v-if="isPass" v-model="typed.first_day" type="date" :label="pt('card.firstDay')" :min="starts?.first" :max="starts?.last" :hint="startsHint" :error="refusalAt('first_day')" />
-          <FormField v-model="typed.username" :label="$t('c.counter.card.account')" :hint="$t('c.counter.card.accountHint')" :error="refusalAt('username')" autocomplete="off" />
+          <FormField v-if="!isReseller" v-model="typed.username" :label="$t('c.counter.card.account')" :hint="$t('c.counter.card.accountHint')" :error="refusalAt('username')" autocomplete="off" />
           <FormField v-model="typed.email" type="email" :label="$t('c.counter.email')" :error="refusalAt('email')" :disabled="typed.username.trim() !== ''" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="md:mt-6" :aria-busy="order.pending.value">{{ $t('c.counter.card.order') }} <KeyHint name="Enter" /></UiButton>
         </div>

@@ -90,7 +90,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
           <UiNotice v-if="taken?.amount" tone="good">{{ $t('c.counter.changeDue') }} {{ money(taken.change) }}</UiNotice>
           <PrintButtons :order="currentOrder(data)" :tendered="taken?.amount" :has-receipt="cash?.hasReceipt" shortcut />
           <OrderCash ref="cash" :booking="data" @corrected="afterSale" />
-          <BookingHistory :booking="data" :reseller="cash?.reseller" />
+          <BookingHistory :booking="data" />
           <RouterLink v-if="!access.isReseller" :to="`/orders/${id}`" class="link inline-block">{{ $t('c.counter.details') }}</RouterLink>
         </div>
       </div>

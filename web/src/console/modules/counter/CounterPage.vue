@@ -31,7 +31,7 @@ const shift = useOwnShift()
 const catalog = useResource(counterApi.products)
 const canSell = computed(() => access.isReseller || Boolean(shift.data && !shift.data.automatic))
 const funds = useTemplateRef('funds')
-const sellsCards = computed(() => shift.data && !shift.data.automatic && cardsOf(catalog.data).length > 0 && access.may('createCounterCardOrder'))
+const sellsCards = computed(() => canSell.value && cardsOf(catalog.data).length > 0 && access.may('createCounterCardOrder'))
 const flow = useTemplateRef('flow')
 const dialog = ref<'find' | 'close' | 'transfer'>()
 // Sends the admission that the clerk got in the shop's waiting room.

@@ -15,6 +15,7 @@ import { confirmAction } from '../../composables/confirm'
 import { useFormat } from '../../composables/useFormat'
 import { useResource } from '../../composables/useResource'
 import PageSection from '../../ui/PageSection.vue'
+import ResellerHandOvers from '../resellers/ResellerHandOvers.vue'
 import IssueVoucher from '../vouchers/IssueVoucher.vue'
 import { counterApi, type CounterResult } from './api'
 import FeeReturnDialog from './FeeReturnDialog.vue'
@@ -48,7 +49,7 @@ const feeToReturn = shallowRef<{ order_id: string; amount: Money }>()
 const payOut = () =>
   confirmAction({
     heading: t('c.counter.payOutAmount', { amount: due.value }),
-    text: t('c.counter.payOutText'),
+    text: t(access.isReseller ? 'c.resellers.payOutText' : 'c.counter.payOutText'),
     action: t('c.counter.payOut'),
     async run() {
       const result = await counterApi.payOut(props.booking.booking_id, key.keyFor(props.booking.booking_id))
@@ -64,14 +65,14 @@ function closeVoucher(): void {
   void cash.reload()
 }
 
-defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)), reseller })
+defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length || cash.data?.reseller)), reseller })
 </script>
 
 <template>
   <PageSection v-if="cash.problem || (onlyDue ? paidOut !== undefined : cash.data?.movements.length) || due || fees.length || voucherFees || voidableUntil || reseller" :heading="$t('c.counter.cash')">
     <UiProblem :problem="cash.problem" :retry="cash.reload" />
     <div v-if="cash.data" class="space-y-3">
-      <p v-if="reseller" class="wrap-anywhere">{{ $t('c.resellers.soldBy', { name: reseller.name }) }}</p>
+      <ResellerHandOvers v-if="reseller" :reseller="reseller" />
       <ul v-if="!onlyDue" class="space-y-1">
         <li v-for="movement in cash.data.movements" :key="movement.movement_id" class="flex justify-between gap-4">
           <span>{{ $t(`c.counter.kinds.${movement.kind}`) }} · {{ tenderName(movement.tender) }} <span class="block text-sm text-muted">{{ format.dateTime(movement.at) }}</span></span>
@@ -84,8 +85,8 @@ defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length)),
         {{ paidOut ? $t('c.counter.handOverAmount', { amount: paidOut }) : $t('c.counter.paidElsewhere') }}
       </UiNotice>
       <template v-if="due">
-        <UiNotice tone="warn">{{ $t('c.counter.stillDue', { amount: due }) }}</UiNotice>
-        <UiButton v-if="access.may('payOutCash') && shift.data && !shift.data.automatic" variant="primary" @click="payOut">{{ $t('c.counter.payOut') }}</UiButton>
+        <UiNotice tone="warn">{{ $t(access.isReseller ? 'c.resellers.youOwe' : 'c.counter.stillDue', { amount: due }) }}</UiNotice>
+        <UiButton v-if="access.may('payOutCash') && (access.isReseller || (shift.data && !shift.data.automatic))" variant="primary" @click="payOut">{{ $t('c.counter.payOut') }}</UiButton>
         <RouterLink v-else-if="access.may('payOutCash') && !shift.pending" to="/counter" class="link block">{{ $t('c.counter.needsShift') }}</RouterLink>
       </template>
       <p v-for="fee in fees" :key="fee.order_id" class="flex flex-wrap items-center justify-between gap-2">

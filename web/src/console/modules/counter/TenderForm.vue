@@ -8,7 +8,6 @@ import { useCountdown } from '@/composables/useCountdown'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
-import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -52,8 +51,7 @@ const { text: timeLeft } = useCountdown(() => props.order.hold_expires_at ?? und
 const focus = () => root.value?.querySelector<HTMLElement>('[inputmode=decimal]')?.focus()
 
 const store = useSettingsStore()
-const access = useAccessStore()
-const takesVoucher = computed(() => !access.isReseller && due.value.amount > 0 && !parts.value.length && props.order.card?.kind !== 'gift_card')
+const takesVoucher = computed(() => due.value.amount > 0 && !parts.value.length && props.order.card?.kind !== 'gift_card')
 const asksVoucher = ref(false)
 const code = ref('')
 const key = useIdempotencyKey()

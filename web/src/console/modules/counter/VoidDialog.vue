@@ -3,9 +3,8 @@
 import { computed, onMounted, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { agencyFunds, type RefundShare } from '@/features/order/refundShare'
+import type { RefundShare } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
-import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -17,10 +16,7 @@ import { ignoreHeldEnter } from './useShortcuts'
 const { order } = defineProps<{ order: Order }>()
 const emit = defineEmits<{ close: []; voided: [] }>()
 
-const { isReseller } = useAccessStore()
-const shares = computed((): RefundShare[] | undefined =>
-  isReseller ? [{ method: 'counter', tender: { code: agencyFunds, name: '', name_en: '' }, amount: order.total }] : order.paid_by_voucher && [{ method: 'voucher', amount: order.paid_by_voucher }],
-)
+const shares = computed((): RefundShare[] | undefined => order.paid_by_voucher && [{ method: 'voucher', amount: order.paid_by_voucher }])
 const result = shallowRef<CounterResult>()
 const { run, pending, problem } = useAsyncAction(async () => (result.value = await counterApi.voidSale(order.order_id)))
 const submit = useTemplateRef<ComponentPublicInstance>('submit')

@@ -23,7 +23,10 @@ const orderIdIn = ({ tickets }: ExtrasChange) => orderIdOf(tickets[0]!)
 export const counterApi = {
   hold: (body: NewCounterOrder, key: string) => post('/admin/counter/orders', { body, key }),
   orderCard: (body: Schemas['NewCounterCardOrder'], key: string) => post('/admin/counter/card-orders', { body, key }),
-  products: (signal: AbortSignal) => get('/products', { query: { channel: salesChannel() }, signal }),
+  async products(signal: AbortSignal) {
+    const catalog = await get('/products', { query: { channel: salesChannel() }, signal })
+    return useAccessStore().isReseller ? { ...catalog, products: catalog.products.filter(({ kind }) => kind !== 'gift_card') } : catalog
+  },
   extras: async ({ departure_id: id, ...ride }: { departure_id: string; from: string; to: string; class: string }, signal: AbortSignal) =>
     (await get('/departures/{id}/extras', { path: { id }, query: { ...ride, channel: salesChannel() }, signal })).extras.filter(isSelectable),
   redeem: (id: string, code: string, key: string) => post('/admin/counter/orders/{id}/vouchers', { path: { id }, body: { code }, key }),

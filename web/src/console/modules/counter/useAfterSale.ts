@@ -19,7 +19,7 @@ interface AfterSale<Body> {
 }
 
 // A refund or change: quoted whenever the choice changes, and carried out at the quoted cost. Money is paid
-// out only within a shift; without one it stays due. A payout includes what was `alreadyDue`.
+// out only within a shift or by a reseller; else it stays due. A payout includes what was `alreadyDue`.
 export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
   const shift = useOwnShift()
   const request = useDurableRequest(steps.name, ({ body, payOut }: { body: Body; payOut: boolean }, key) => steps.send(body, key, payOut))
@@ -45,7 +45,7 @@ export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
     if (!body || !shown) return
     confirmed.value = shown
     await until(() => shift.pending).toBe(false)
-    await request.send({ body: { ...body, quote: shown.quote }, payOut: Boolean(shift.data && !shift.data.automatic) })
+    await request.send({ body: { ...body, quote: shown.quote }, payOut: access.isReseller || Boolean(shift.data && !shift.data.automatic) })
   }
 
   return { ...request, confirm, confirmed, quote, quoted, shift, alreadyDue }

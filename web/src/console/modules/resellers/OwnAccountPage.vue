@@ -8,6 +8,7 @@ import TabView from '../../ui/TabView.vue'
 import AccountStatement from './AccountStatement.vue'
 import AccountTiles from './AccountTiles.vue'
 import { resellerApi } from './api'
+import OwedRefunds from './OwedRefunds.vue'
 import OwnSales from './OwnSales.vue'
 
 const account = useResource(resellerApi.own)
@@ -21,6 +22,7 @@ const state = useUrlState({ tab: 'sales' })
     </template>
     <AsyncContent v-slot="{ data }" :of="account">
       <AccountTiles :reseller="data" />
+      <OwedRefunds :reseller="data" />
       <TabView
         v-model="state.tab"
         :label="$t('c.resellers.own')"

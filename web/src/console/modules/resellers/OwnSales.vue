@@ -25,7 +25,7 @@ const list = useList({
   },
 })
 
-const tripText = ({ order: { tickets: [first] } }: Sale) => first && `${serviceTitle(first)} · ${placeName(first.from)} – ${placeName(first.to)}`
+const tripText = ({ order: { tickets: [first] } }: Sale) => (first ? `${serviceTitle(first)} · ${placeName(first.from)} – ${placeName(first.to)}` : t('c.counter.card.kinds.pass'))
 const columns = computed((): Column<Sale>[] => [
   { id: 'reference', header: t('c.resellers.booking') },
   { id: 'sold_at', header: t('c.resellers.time'), text: (row) => format.dateTime(row.sold_at), secondary: true },
@@ -43,7 +43,8 @@ const columns = computed((): Column<Sale>[] => [
         <OrderStatusTag :status="row.order.status" />
         <StatusTag v-if="row.disrupted" tone="warn">{{ t('c.resellers.disrupted') }}</StatusTag>
       </span>
-      <span v-if="row.refunded.amount" class="block text-sm">{{ t('c.resellers.refundedAmount', { amount: money(row.refunded) }) }}</span>
+      <span v-if="row.owed.amount" class="block text-sm">{{ t('c.resellers.owedAmount', { amount: money(row.owed) }) }}</span>
+      <span v-else-if="row.refunded.amount" class="block text-sm">{{ t('c.resellers.refundedAmount', { amount: money(row.refunded) }) }}</span>
     </template>
   </DataTable>
 </template>

@@ -13,4 +13,5 @@ defineExpose({ reload: account.reload })
 <template>
   <UiNotice v-if="account.data?.active === false" tone="warn">{{ $t('c.resellers.suspendedText') }}</UiNotice>
   <RouterLink v-else-if="account.data" to="/reseller" class="link" data-amount="available">{{ $t('c.resellers.availableAmount', { amount: money(account.data.available) }) }}</RouterLink>
+  <RouterLink v-if="account.data?.refunds_owed.amount" to="/reseller" class="link">{{ $t('c.resellers.owedTotal', { amount: money(account.data.refunds_owed) }) }}</RouterLink>
 </template>

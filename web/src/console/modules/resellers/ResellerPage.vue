@@ -11,6 +11,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import AccountStatement from './AccountStatement.vue'
 import AccountTiles from './AccountTiles.vue'
 import { resellerApi } from './api'
+import OwedRefunds from './OwedRefunds.vue'
 import PaymentDialog from './PaymentDialog.vue'
 import TermsDialog from './TermsDialog.vue'
 
@@ -38,6 +39,7 @@ function saved() {
     </template>
     <UiProblem :problem="reseller.problem" :retry="reseller.reload" />
     <AccountTiles v-if="reseller.data" :reseller="reseller.data" />
+    <OwedRefunds v-if="reseller.data" :reseller="reseller.data" />
     <AccountStatement ref="statement" :name="name" />
     <TermsDialog v-if="dialog === 'terms'" :reseller="reseller.data" @saved="saved" @close="dialog = undefined" />
     <PaymentDialog v-if="dialog === 'payment' && reseller.data" :reseller="reseller.data" @saved="saved" @close="dialog = undefined" />

@@ -26,6 +26,7 @@ const columns = computed((): Column<Reseller>[] => [
   { id: 'company', header: t('c.resellers.company'), sortable: true, secondary: true },
   { id: 'commission_rate', header: t('c.resellers.commission'), text: (row) => percentText(row.commission_rate), numeric: true, secondary: true },
   { id: 'balance', header: t('c.resellers.balance'), text: (row) => money(row.balance), sortBy: (row) => row.balance.amount, sortable: true, numeric: true },
+  { id: 'refunds_owed', header: t('c.resellers.owed'), text: (row) => money(row.refunds_owed), numeric: true, secondary: true },
   { id: 'available', header: t('c.resellers.available'), text: (row) => money(row.available), numeric: true },
 ])
 </script>
