@@ -187,6 +187,15 @@ TEST_F(breakdown, a_smaller_vehicle_takes_over_on_the_way) {
   EXPECT_EQ(returned(1) + returned(2) + returned(3), 0);
 }
 
+TEST_F(breakdown, no_vehicle_takes_over_before_the_end_of_a_ride_that_has_given_up_its_seats) {
+  sell(1, {leg(0, 0, 1)}, 6);
+  wait_until(8, 40);
+  auto const leaves = sales.clock.now() + std::chrono::minutes{45};
+  operate(restock_departure{kFirst, small_vehicle(), {}, true, stop(1), leaves});
+  EXPECT_EQ(ask(restock_departure{kFirst, small_vehicle(), {}, true, stop(0), leaves}), "departed");
+  EXPECT_EQ(ask(hold_of(2, {leg(0, 0, 1)}, 1, kBuyer)), "departed");
+}
+
 TEST_F(breakdown, too_small_a_vehicle_takes_those_on_board_whatever_their_seats) {
   sell(1, {leg(0, 1, 2)});
   sell(2, {leg(0, 0, 2)});

@@ -23,6 +23,14 @@ std::vector<ticket_to_seat> tickets_to_seat(book const& b, departure_row const& 
   return out;
 }
 
+// Such a ride holds no seat any more, so its stretch would be sold again.
+bool has_finished_ride_beyond(book const& b, departure_row const& row, stop_index stop) {
+  return std::ranges::any_of(b.live_tickets_on(row), [&](book::ticket_ref ticket) {
+    auto const& t = b.ticket(b.order(ticket.order), ticket.index);
+    return t.place == ticket_place::vacated && t.to > stop;
+  });
+}
+
 }  // namespace
 
 result<outcome> decide(book const& b, sale const& s, restock_departure const& asked, instant now) {
@@ -35,6 +43,9 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   auto const progress =
       TRY(progress_of(b, s, asked.departure, {asked.at, asked.continues_at}, now));
   if (progress.stop == there.runs_to) return refuse(refusal_code::departed, "departure_id");
+  if (row != nullptr && has_finished_ride_beyond(b, *row, progress.stop)) {
+    return refuse(refusal_code::departed, "at");
+  }
   auto const at = progress.stop > there.runs_from ? progress.stop : stop_index{};
   if (progress.status) {
     there.events.emplace_back(departure_status_set{asked.departure, *progress.status});
