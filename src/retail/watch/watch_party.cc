@@ -5,6 +5,8 @@
 #include <optional>
 #include <set>
 
+#include "retail/watch/watch_order.h"
+
 namespace chepiao {
 namespace {
 
@@ -17,11 +19,15 @@ bool is_same_person(passenger_ref const& who, Holder const& holder) {
          (who.document != document_hash{} && who.document == holder.document);
 }
 
+bool is_live(order_view const& order) {
+  return order.status == order_status::reserved || order.status == order_status::paid ||
+         order.status == order_status::ticketed;
+}
+
 // The trains that an order's valid tickets let the passenger take.
 std::vector<leg_facts> ticketed_legs(passenger_ref const& who, order_view const& order) {
   auto out = std::vector<leg_facts>{};
-  if (order.status != order_status::reserved && order.status != order_status::paid &&
-      order.status != order_status::ticketed) {
+  if (!is_live(order)) {
     return out;
   }
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
@@ -88,11 +94,15 @@ std::optional<watched_passenger> still_ticketed(passenger_ref const& who,
   return std::nullopt;
 }
 
-watched_passenger find_ticket(passenger_ref const& who,
+watched_passenger find_ticket(watch_id job,
+                              passenger_ref const& who,
                               std::span<watch_option const> options,
                               std::span<order_view const> orders) {
   auto out = watched_passenger{};
   for (auto const& order : orders) {
+    if (is_order_of(order.order, job)) {
+      continue;  // party_after() records it
+    }
     auto const legs =
         order.tickets.empty() ? waitlisted_legs(who, order) : ticketed_legs(who, order);
     auto const departure = legs.empty() ? std::nullopt : option_on(legs, options);
@@ -104,6 +114,17 @@ watched_passenger find_ticket(passenger_ref const& who,
     }
   }
   return out;
+}
+
+// Also on a train that a feed reports as cancelled, since the feed may take that back.
+void add_trains(std::vector<watch_companion>& out,
+                passenger_ref const& who,
+                order_view const& order) {
+  for (auto i = std::size_t{0}; is_live(order) && i < order.tickets.size(); ++i) {
+    if ((order.refunded >> i & 1U) == 0 && is_same_person(who, order.tickets[i])) {
+      out.push_back({order.tickets[i].departure, order.order});
+    }
+  }
 }
 
 }  // namespace
@@ -167,8 +188,36 @@ std::vector<watched_passenger> party_by(watch_job const& job,
     }
     auto const kept = out[i].has == passenger_status::ticketed ? still_ticketed(who, out[i], orders)
                                                                : std::nullopt;
-    out[i] = kept ? *kept : find_ticket(who, options, orders);
+    out[i] = kept ? *kept : find_ticket(job.id, who, options, orders);
   }
+  return out;
+}
+
+std::vector<watch_companion> companions_of(watch_job const& job,
+                                           std::span<watch_option const> options,
+                                           std::span<order_view const> orders) {
+  auto out = std::vector<watch_companion>{};
+  auto without_listed_seat = std::vector<watch_companion>{};
+  auto const& party = job.progress.party;
+  for (auto i = std::size_t{0}; i < party.size(); ++i) {
+    auto const& who = party[i];
+    if (!who.departure) {
+      continue;
+    }
+    for (auto const& order : orders) {
+      add_trains(out, job.wish.passengers[i], order);
+    }
+    auto const listed = std::ranges::find(orders, who.order, &order_view::order);
+    if (listed == orders.end() || listed->tickets.empty()) {
+      without_listed_seat.push_back({*who.departure, who.order});
+    }
+  }
+  std::erase_if(out, [&](watch_companion const& each) {
+    return std::ranges::none_of(options, [&](watch_option const& option) {
+      return option.first_ride().departure == each.departure;
+    });
+  });
+  out.insert(out.end(), without_listed_seat.begin(), without_listed_seat.end());
   return out;
 }
 

@@ -20,6 +20,7 @@
 #include "retail/watch/watch_inbox.h"
 #include "retail/watch/watch_job.h"
 #include "retail/watch/watch_options.h"
+#include "retail/watch/watch_party.h"
 #include "retail/watch/watch_records.h"
 #include "retail/watch/watched_departures.h"
 #include "sales/live_catalog/live_catalog.h"
@@ -123,14 +124,15 @@ class watchman final : public durable_listener {
     bool is_outdated = false;      // the options predate the catalog version or a delay
     bool is_asking = false;        // an order is under way
     bool is_deposit_paid = false;  // of its order on the waitlist
-    std::optional<refusal_id> not_joined = {};  // why it was not let on it last
-    std::optional<refusal_id> failure = {};     // why it is about to be stopped
+    std::optional<refusal_id> not_joined = {};    // why it was not let on it last
+    std::optional<refusal_id> failure = {};       // why it is about to be stopped
     std::vector<watched_trip> replacements = {};  // of trips whose connection is broken
     bool skips_promo = false;  // the code has just been refused, so the next request is without it
     std::optional<refusal_id> promo_refused = {};  // the last reason in its news
 
     std::optional<watch_wish> rest = {};        // for those who are left, unless that is everybody
     std::vector<passenger_ref> asked_for = {};  // the passengers of its latest request
+    std::vector<watch_companion> companions = {};
     // The account's orders are to be read as of this journal row before it acts.
     std::optional<std::uint64_t> reads_at = {};
     std::vector<departure_id> delayed_in = {};  // by delayed_into_limits()
@@ -141,44 +143,60 @@ class watchman final : public durable_listener {
     std::optional<promo_claim> promo() const;
   };
 
+  static constexpr auto kShortRest = seconds{1};
+
+  // The job under whose key this one asks.
+  static watch_id asks_as(watch_job const& job) {
+    return job.wish.asks_as == watch_id{} ? job.id : job.wish.asks_as;
+  }
+
   bool has_begun(milliseconds timeout) const;
-  void follow_catalog();
-  void follow_delays(live_job&) const;
-  void find_options(place_in_line, live_job&);
-  bool waits_for_its_group(watch_job const&) const;
   live_job& take_in(watch_job, std::vector<watch_option>);
   void take_out(place_in_line);
   // With its group, if it has what was wanted.
   void end(place_in_line, watch_news, std::optional<order_id> = {});
-  void hear(order_step const&);  // of whichever job it is
-  void take_answers();
+
+  // watchman_schedule.cc
   void retry_blocked();
-  void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
-  bool has_trains(place_in_line, live_job&);
-  bool seek(place_in_line, live_job&);
-  void take_refusal(live_job&, watch_chance const&, refusal const&);
-  bool retries_without_promo(live_job&, refusal const&);
-  void stop_failed(place_in_line, live_job&);
   void look_after(place_in_line, live_job&);
+  bool has_trains(place_in_line, live_job&);
+  void follow_catalog();
+  void follow_delays(live_job&) const;
+  void find_options(place_in_line, live_job&);
+  bool waits_for_its_group(watch_job const&) const;
+  void look_after_all_of(place_in_line, live_job const&);  // its group
+  void stop_failed(place_in_line, live_job&);
+  void remember_when_due(place_in_line, live_job&);
+
+  // watchman_orders.cc
+  static std::string order_key(watch_job const&);
+  bool seek(place_in_line, live_job&);
   sales::order_request order_for(live_job const&, watch_option const&, watch_chance const&) const;
   void order(place_in_line, live_job&, watch_chance const&);
   void try_out(place_in_line, live_job&, watch_chance const&);
-  void remember_when_due(place_in_line, live_job&);
-  void look_after_all_of(place_in_line, live_job const&);  // its group
+
+  // watchman_results.cc
+  void hear(order_step const&);  // of whichever job it is
+  void take_answers();
+  void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
+  bool retries_without_promo(live_job&, refusal const&);
+  void take_refusal(live_job&, watch_chance const&, refusal const&);
 
   // watchman_party.cc
   bool waits_for_a_sibling(watch_job const&) const;
   void reread_orders(account_id, std::uint64_t seq);
   bool listen_for_orders(account_id);
-  std::optional<std::vector<order_view>> other_orders(live_job const&, std::uint64_t seq);
+  std::optional<std::vector<order_view>> account_orders(live_job const&, std::uint64_t seq);
   bool follow_orders(place_in_line, live_job&);
   void set_party(live_job&, std::vector<watched_passenger>);
   void serve(place_in_line, order_step const&, watch_news);
   bool takes_foreign_ticket(live_job&, watch_option const&, refusal const&);
+  bool leaves_child_alone(live_job const&) const;
   void end_served(place_in_line, live_job&);
 
   // watchman_disruptions.cc
   void follow_disruptions(live_job&);
+  void only_report_disruptions(place_in_line, live_job&);
   void find_delayed_trains(live_job&) const;
 
   // watchman_waits.cc
@@ -206,11 +224,11 @@ class watchman final : public durable_listener {
   std::promise<void> beginning_;
   std::shared_future<void> const begun_ = beginning_.get_future();
   mutable std::mutex mutex_;
-  shared_catalog catalog_;  // the version that work() saw last
+  shared_catalog catalog_;              // the version that work() saw last
   std::optional<selling_rules> rules_;  // of that version
   std::map<place_in_line, live_job> jobs_;
-  std::unordered_map<watch_id, place_in_line> places_;  // of all jobs_
-  watch_groups groups_;                                 // likewise
+  std::unordered_map<watch_id, place_in_line> places_;                // of all jobs_
+  watch_groups groups_;                                               // likewise
   std::unordered_map<account_id, std::set<place_in_line>> accounts_;  // likewise
   std::set<place_in_line> unread_;  // their accounts' orders could not be read in this round
   watched_departures departures_;

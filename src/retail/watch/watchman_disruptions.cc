@@ -30,6 +30,19 @@ void watchman::find_delayed_trains(live_job& job) const {
   }
 }
 
+// For a job that may not order, because of a paid deposit or its group's request. It is not stopped
+// meanwhile: what would stop it is found again afterwards.
+void watchman::only_report_disruptions(place_in_line place, live_job& job) {
+  auto const failure = std::exchange(job.failure, std::nullopt);
+  if (job.is_outdated) {
+    find_options(place, job);
+    job.is_outdated = job.failure.has_value();
+  }
+  follow_disruptions(job);
+  job.failure = failure;
+  remember_when_due(place, job);
+}
+
 void watchman::follow_disruptions(live_job& job) {
   auto const now = with_.time.now();
   auto& known = job.what.progress;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "retail/watch/refusals.h"
+#include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
 #include "retail/watch/watch_party.h"
 #include "retail/watch/watchman.h"
@@ -50,19 +51,23 @@ void watchman::reread_orders(account_id account, std::uint64_t seq) {
 
 bool watchman::listen_for_orders(account_id account) {
   auto orders = std::vector<order_id>{};
-  for (auto const& place : accounts_.at(account)) {
-    for (auto const& who : jobs_.at(place).what.progress.party) {
-      if (who.order && who.has != watched_passenger::status::ordered) {
-        orders.push_back(*who.order);
-      }
+  auto const add = [&](std::optional<order_id> order) {
+    if (order) {
+      orders.push_back(*order);
     }
+  };
+  for (auto const& place : accounts_.at(account)) {
+    auto const& job = jobs_.at(place);
+    std::ranges::for_each(job.what.progress.party, add, &watched_passenger::order);
+    std::ranges::for_each(job.companions, add, &watch_companion::order);
   }
   return inbox_.listen_for(account, std::move(orders));
 }
 
-// Not its own, nor its group's place on the waitlist, which its order would replace.
-std::optional<std::vector<order_view>> watchman::other_orders(live_job const& job,
-                                                              std::uint64_t seq) {
+// Without its or its group's place on the waitlist, which its order would replace. A place that it
+// has withdrawn counts like any other until it has ended, since the cancellation may be lost.
+std::optional<std::vector<order_view>> watchman::account_orders(live_job const& job,
+                                                                std::uint64_t seq) {
   if (!with_.read_orders || job.what.wish.only_tell) {
     return std::vector<order_view>{};
   }
@@ -70,10 +75,7 @@ std::optional<std::vector<order_view>> watchman::other_orders(live_job const& jo
       with_.read_orders(job.what.account, seq, unread_.empty() ? kReadTimeout : milliseconds{0});
   if (orders) {
     auto const replaced = waiting_order_of(job.what);
-    std::erase_if(*orders, [&](order_view const& each) {
-      return is_order_of(each.order, job.what.id) || is_waiting_order_of(each.order, job.what.id) ||
-             each.order == replaced;
-    });
+    std::erase_if(*orders, [&](order_view const& each) { return each.order == replaced; });
   }
   return orders;
 }
@@ -81,7 +83,7 @@ std::optional<std::vector<order_view>> watchman::other_orders(live_job const& jo
 // False: the job must not act yet.
 bool watchman::follow_orders(place_in_line place, live_job& job) {
   while (job.reads_at) {
-    auto const orders = other_orders(job, *job.reads_at);
+    auto const orders = account_orders(job, *job.reads_at);
     if (!orders) {
       unread_.insert(place);
       return false;
@@ -91,6 +93,7 @@ bool watchman::follow_orders(place_in_line place, live_job& job) {
       set_party(job, std::move(party));
       try_write_changes();  // the email about its next order names who is left
     }
+    job.companions = companions_of(job.what, job.options, *orders);
     // An order may have changed between the reading and now.
     if (listen_for_orders(job.what.account)) {
       job.reads_at = with_.sales.figures().durable_seq;
@@ -110,6 +113,7 @@ void watchman::set_party(live_job& job, std::vector<watched_passenger> party) {
   for (auto& option : job.options) {
     option.refused_at = 0;  // there may be room for these
   }
+  job.reads_at = with_.sales.figures().durable_seq;  // for its companions and a withdrawn place
   write_down(job);
 }
 
@@ -141,7 +145,7 @@ bool watchman::takes_foreign_ticket(live_job& job, watch_option const& option, r
     return false;
   }
   auto const departure = option.first_ride().departure;
-  auto const orders = other_orders(job, with_.sales.figures().durable_seq);
+  auto const orders = account_orders(job, with_.sales.figures().durable_seq);
   for (auto i = std::size_t{0}; orders && i < job.asked_for.size(); ++i) {
     auto const& who = job.asked_for[i];
     if (why.field != fmt::format("passengers[{}].document_number", i) ||
@@ -158,6 +162,18 @@ bool watchman::takes_foreign_ticket(live_job& job, watch_option const& option, r
     return true;
   }
   return false;
+}
+
+// Only those who need a companion are left, and nobody of the party has or awaits an order that
+// they could join.
+bool watchman::leaves_child_alone(live_job const& job) const {
+  if (!job.rest || std::ranges::any_of(job.companions, [](watch_companion const& each) {
+        return each.order.has_value();
+      })) {
+    return false;
+  }
+  auto const allowed = check_watch_party(*job.rest, *catalog_);
+  return !allowed && allowed.error().code == refusal_code::child_alone;
 }
 
 // Other orders have served the last of its passengers.

@@ -31,6 +31,21 @@ class watched_party : public watched_sale {
     out.passengers.push_back(somebody(2));
     return out;
   }
+  static watch_wish with_child() {
+    auto out = pair();
+    out.passengers.back().type = passenger_type::child;
+    return out;
+  }
+  static watch_wish waitlisted_on_g1() {
+    auto out = pair();
+    out.services = {"G1"};
+    out.waitlist = true;
+    return out;
+  }
+  order_id waitlist_place() {
+    EXPECT_TRUE(works_until([&] { return job(1).news.back().what == watch_news::step::joined; }));
+    return listed.emplace_back(job(1).waits.order.value());
+  }
   order_id hold_for_the_first(std::uint32_t service = 0) {
     return listed.emplace_back(buy(1, service, 1).value());
   }
@@ -185,6 +200,85 @@ TEST_F(watched_party, leaves_out_who_is_on_the_waitlist_until_that_ends) {
   ASSERT_TRUE(sold && comes_to({pending, ordered}));
   give_back(place, 1);
   EXPECT_TRUE(comes_to({ordered, ordered}));
+}
+
+TEST_F(watched_party, orders_nothing_beside_a_waitlist_place_whose_cancellation_was_lost) {
+  buy(8, 0, 2);
+  add(1, waitlisted_on_g1());
+  auto const place = waitlist_place();
+  auto const withdrawn = watch_records::change{.job = job(1).id,
+                                               .state = watch_state::watching,
+                                               .order = {},
+                                               .news = {},
+                                               .waits = watch_waiting{.last = place}};
+  records->write({&withdrawn, 1});
+  known.waiting = orders_of(account_id{1}).at(0);
+  restart();
+  works();
+  EXPECT_EQ(statuses(), (std::vector{pending, pending}));
+  EXPECT_FALSE(job(1).waits.order);
+  give_back(place, 1);
+  EXPECT_TRUE(works_until([&] { return job(1).waits.order.has_value(); }));
+}
+
+TEST_F(watched_party, reports_a_delay_while_its_deposit_is_paid) {
+  buy(8, 0, 2);
+  auto morning = waitlisted_on_g1();
+  morning.leaves_until_minute = 9 * 60;
+  add(1, morning);
+  pay(waitlist_place(), 1);
+  works();
+  delay_g1(std::chrono::minutes{120});
+  works();
+  ASSERT_EQ(job(1).progress.trains.size(), 1U);
+  EXPECT_EQ(job(1).progress.trains.front().delay_minutes, 120);
+  EXPECT_EQ(failures, std::vector{refusal_code::watched_trains_late});
+  EXPECT_TRUE(job(1).waits.order);
+}
+
+TEST_F(watched_party, sees_a_ticket_on_a_train_that_is_delayed_into_its_window) {
+  buy(9, 1, 5);
+  pay(hold_for_the_first(), 1);
+  auto later = wish(100);
+  later.leaves_from_minute = 9 * 60;
+  add(1, later);
+  works();
+  delay_g1(std::chrono::minutes{70});
+  time.advance(seconds{61});
+  ASSERT_TRUE(works_until([&] { return job(1).state != watch_state::watching; }));
+  EXPECT_EQ(statuses(), std::vector{ticketed});
+}
+
+TEST_F(watched_party, stops_for_a_child_whose_adult_has_lost_the_order) {
+  buy(8, 0, 1);
+  auto family = with_child();
+  family.services = {"G1"};
+  family.fewest = 1;
+  add(1, family);
+  ASSERT_TRUE(comes_to({ordered, waiting}));
+  auto const own = listed.emplace_back(job(1).order.value());
+  works();
+  EXPECT_EQ(job(1).state, watch_state::watching);
+  give_back(own, 1);
+  works();
+  EXPECT_EQ(job(1).state, watch_state::stopped);
+  EXPECT_EQ(failures, std::vector<refusal_id>{refusal_code::child_alone});
+}
+
+TEST_F(watched_party, puts_a_child_with_the_ticket_that_the_adult_has_now) {
+  buy(8, 0, 1);
+  auto const full = buy(9, 1, 5).value();
+  auto family = with_child();
+  family.fewest = 1;
+  add(1, family);
+  ASSERT_TRUE(comes_to({ordered, waiting}));
+  auto const own = listed.emplace_back(job(1).order.value());
+  give_back(full, 9);
+  hold_for_the_first(1);
+  give_back(own, 1);
+  works();
+  ASSERT_TRUE(is_ordered(1));
+  EXPECT_EQ(order_of(1).tickets.at(0).departure.service, service_id{1});
 }
 
 TEST_F(watched_party, passes_over_a_train_that_is_delayed_out_of_its_window) {
