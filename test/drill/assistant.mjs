@@ -129,6 +129,11 @@ export async function drill(check) {
   const isOwned = await second.says('already has a ticket')
   const held = (await phone.call('GET', '/api/v1/orders', { token: buyer })).body.orders.filter((o) => o.status !== 'CANCELLED')
   check('another machine with the same job finds the ticket and orders no second one', isOwned && held.length === 1, second.output)
+  await phone.hold(await phone.signIn('third'), { legs: [await leg(7)], passengers: [7, 8, 9, 10, 11].map(traveller) })
+  const waits = await phone.call('POST', '/api/v1/waitlist', { token: buyer, key: 'waits', body: { wishes: [await leg(7)], passengers: [traveller(1)] } })
+  await phone.pay(buyer, waits.body.order_id)
+  second.ask('create', 'later', '--from', 'S0', '--to', 'S4', '--date', day(7), day(8), '--class', 'second', '--person', name)
+  check('it buys nothing for somebody who has joined the waitlist in the shop', (await second.says('is on the waitlist', 20)) && (await orders()).length === 0, waits.text + second.output)
   await second.stop()
 
   check('its log tells all', /signed in|已登录/.test(assistant.ask('log').text) && /ordered|已下单/.test(assistant.ask('log', 'home').text))

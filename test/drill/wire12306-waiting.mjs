@@ -55,6 +55,7 @@ async function waitForSeats(check) {
   const waiting = (await early.wire.post('/otn/afterNateOrder/queryUnHonourHOrder')).json.data.list
   check('confirmed twice it waits once, until the time that was chosen',
     waiting.length === 1 && waiting[0].reserve_no === queued.data.reserve_no && waiting[0].realize_limit_time === `${day(5)} 17:52` && waiting[0].status_code === 'INIT', JSON.stringify(waiting))
+  check('the request names its passenger', waiting[0].passengers.map((who) => who.passenger_name).join() === '李四', JSON.stringify(waiting))
 
   const later = await signIn(wirePort(server), certificate, 'later')
   const other = (await later.wire.tickets(day(6), 'S0', 'S4')).rows[0]

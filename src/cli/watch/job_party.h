@@ -11,14 +11,15 @@
 namespace chepiao::upstream {
 
 // What serves each passenger of a job. It is stored by a keyed hash of the passenger, so it holds
-// no name and outlasts edits of the job.
+// no name and outlasts edits of the job, unless they leave none of its dates or none of its routes.
 class job_party {
  public:
   enum class status : std::uint8_t {
     waiting,
-    ordered,   // by this job, which orders once for each passenger whatever becomes of that order
-    pending,   // by another order, which is unpaid
-    ticketed,  // by another order
+    ordered,     // by this job, which orders once for each passenger whatever becomes of that order
+    pending,     // by another order, which is unpaid
+    ticketed,    // by another order
+    waitlisted,  // by a request that the job did not make
   };
   struct seat {
     status has = status::waiting;
@@ -35,9 +36,11 @@ class job_party {
   std::vector<seat> const& seats() const { return seats_; }
   // The positions of those who have nothing.
   std::vector<std::size_t> left() const;
+  // Those, and the waitlisted.
+  std::vector<std::size_t> unserved() const;
   // The positions of those whose order by this job is gone; it does not order for them again.
   std::vector<std::size_t> gone() const;
-  // Both of these.
+  // All of these.
   std::vector<std::size_t> without_ticket() const;
   bool has(status) const;
   // An unpaid order may lapse, so a job that has ordered for the others waits for its payment.
@@ -50,6 +53,8 @@ class job_party {
  private:
   std::string orders(bool only_own) const;
 
+  std::vector<std::string> days_;
+  std::vector<std::string> routes_;
   std::vector<std::string> keys_;
   std::vector<seat> seats_;
 };
@@ -60,5 +65,7 @@ wanted_journey for_those_left(wanted_journey const&, job_party const&);
 std::string names_at(wanted_journey const&, std::vector<std::size_t> const& positions);
 // A log message that names by position who has no ticket.
 std::string those_left_message(job_party const&);
+// Likewise, who is left out because of another waitlist request.
+std::string waitlisted_message(job_party const&);
 
 }  // namespace chepiao::upstream

@@ -17,8 +17,8 @@ using log_step = log_line::step;
 constexpr auto kLineRests = seconds{600};
 constexpr auto kUnpaidLasts = std::chrono::minutes{45};
 
-bool has(std::vector<std::string> const& places, std::string const& one) {
-  return std::ranges::find(places, one) != places.end();
+bool has(std::vector<waitlist_request> const& places, std::string const& one) {
+  return std::ranges::find(places, one, &waitlist_request::number) != places.end();
 }
 
 std::string still_waitlisted(std::string const& number) {
@@ -35,7 +35,7 @@ void order_once::wait_in_line(found_seats const& found) {
     return;
   }
   auto const by = find_buyer();
-  if (!by) {
+  if (!by || !is_still_wanted()) {
     return;
   }
   line_rests_until_ = now + kLineRests;
@@ -50,11 +50,11 @@ void order_once::wait_in_line(found_seats const& found) {
   })
                        : or_trouble<std::string>{std::unexpected{before.error()}};
   if (!joined && joined.error().what == trouble_kind::not_known) {
-    auto const after = places_of(*account).value_or(std::vector<std::string>{});
-    auto const mine =
-        std::ranges::find_if(after, [&](std::string const& each) { return !has(*before, each); });
+    auto const after = places_of(*account).value_or(std::vector<waitlist_request>{});
+    auto const mine = std::ranges::find_if(
+        after, [&](waitlist_request const& each) { return !has(*before, each.number); });
     if (mine != after.end()) {
-      joined = *mine;
+      joined = mine->number;
     }
   }
   with_.records.set_place(with_.wish.name, joined.value_or(""));
@@ -73,10 +73,10 @@ void order_once::wait_in_line(found_seats const& found) {
   with_.note(log_step::waiting, journey_text(wish));
 }
 
-or_trouble<std::vector<std::string>> order_once::places_of(signed_account& account) const {
-  return account.act<std::vector<std::string>>([this](wire_session& as) {
-    return places_in_line(as, with_.today(), std::ranges::max(with_.wish.boarding_days()),
-                          with_.waiting);
+or_trouble<std::vector<waitlist_request>> order_once::places_of(signed_account& account) const {
+  return account.act<std::vector<waitlist_request>>([this](wire_session& as) {
+    return waitlist_requests(as, with_.today(), std::ranges::max(with_.wish.boarding_days()),
+                             with_.waiting);
   });
 }
 
@@ -103,7 +103,7 @@ void order_once::look_after_place(job_record const& known) {
 // Only a place that is still one: what became of it may be the very order.
 void order_once::leave_line(job_record const& known) {
   auto* const account = named(known.waiting_by);
-  auto const places = account == nullptr ? or_trouble<std::vector<std::string>>{in_trouble(
+  auto const places = account == nullptr ? or_trouble<std::vector<waitlist_request>>{in_trouble(
                                                trouble_kind::signed_out, known.waiting_by)}
                                          : places_of(*account);
   if (!places) {

@@ -136,6 +136,7 @@ or_trouble<account_orders> order_once::orders_of(signed_account& account) const 
 // Places first: one that becomes a seat meanwhile is among the orders.
 bool order_once::read_orders(job_record const& known) {
   look_after_place(known);
+  follow_requests(other_requests(known));
   auto const began = with_.time.now();
   auto is_all = true;
   auto is_told = false;
@@ -187,7 +188,7 @@ bool order_once::take_all_found(signed_account& account, account_orders const& o
       return true;
     }
     take_found(account, *found, known.asked, orders.is_one_queued);
-    if (party().left().empty() || !belongs_to(*found, party().all_orders())) {
+    if (party().unserved().empty() || !belongs_to(*found, party().all_orders())) {
       return false;
     }
   }
@@ -522,7 +523,10 @@ void order_once::take_lasting_refusal(order_wish const& wish, std::string const&
   if (known == kLastingRefusals.end()) {
     return;
   }
-  auto const scope = lasting_scope(known->code, wish.people.size() == with_.wish.people.size());
+  // A child's adult may still be among those whom a later order is for.
+  auto const now = party();
+  auto const scope = lasting_scope(known->code, wish.people.size() == now.unserved().size() &&
+                                                    !now.has(job_party::status::pending));
   if (scope == refusal_scope::date) {
     ruled_out_.insert(wish.day);
   }

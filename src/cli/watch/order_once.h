@@ -12,6 +12,7 @@
 #include "cli/watch/job_means.h"
 #include "cli/watch/job_party.h"
 #include "cli/watch/wire_order.h"
+#include "cli/watch/wire_waiting.h"
 
 namespace chepiao::upstream {
 
@@ -79,7 +80,7 @@ class order_once {
   void give_back(signed_account&, own_order const&, std::string const& asked);
   void look_after_place(job_record const&);
   void leave_line(job_record const&);
-  or_trouble<std::vector<std::string>> places_of(signed_account&) const;
+  or_trouble<std::vector<waitlist_request>> places_of(signed_account&) const;
   signed_account* named(std::string const& account) const;
   struct buyer {
     signed_account* account = nullptr;
@@ -104,6 +105,14 @@ class order_once {
   void take_order(own_order const&, bool is_own, order_wish const* placed = nullptr);
   void notify_to_pay(own_order const&, std::map<std::string, std::string> facts);
   void owned(own_order const&);
+
+  // other_waitlists.cc
+  struct listed_requests {
+    std::vector<waitlist_request> wanted;
+    bool is_complete = true;
+  };
+  listed_requests other_requests(job_record const&) const;
+  void follow_requests(listed_requests const&);
 
   job_means const& with_;
   complaints troubles_;

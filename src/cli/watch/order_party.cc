@@ -61,7 +61,7 @@ bool order_once::may_be_holder(std::size_t position, own_passenger const& holder
 
 // The positions of its passengers who had nothing so far. A ticket serves one of them.
 std::vector<std::size_t> order_once::served_by(own_order const& order) const {
-  auto left = party().left();
+  auto left = party().unserved();
   auto out = std::vector<std::size_t>{};
   for (auto const& holder : holders_of(order)) {
     auto const who = std::ranges::find_if(
@@ -177,13 +177,13 @@ void order_once::take_order(own_order const& order, bool is_own, order_wish cons
     now.seats()[position] = seat_in(order, is_own, with_.so_far().waiting);
   }
   auto const journey = placed != nullptr ? journey_text(*placed) : ticket_text(order);
-  auto const must_pay = !order.is_paid && (is_own || now.left().empty());
+  auto const must_pay = !order.is_paid && (is_own || now.unserved().empty());
   if (must_pay) {
     auto facts =
         placed != nullptr ? delay_facts(placed->train) : std::map<std::string, std::string>{};
     facts.insert({{"journey", journey}, {"people", names_at(with_.wish, served)}});
-    if (!now.left().empty()) {
-      facts["left"] = names_at(with_.wish, now.left());
+    if (!now.unserved().empty()) {
+      facts["left"] = names_at(with_.wish, now.unserved());
     }
     notify_to_pay(order, std::move(facts));
   } else if (now.is_served()) {
@@ -197,6 +197,9 @@ void order_once::take_order(own_order const& order, bool is_own, order_wish cons
   }
   if (!now.left().empty()) {
     with_.note(log_line::step::begun, those_left_message(now));
+  }
+  if (now.has(party_status::waitlisted)) {
+    with_.note(log_line::step::begun, waitlisted_message(now));
   }
   reading_ = {};
   if (now.is_served()) {

@@ -276,10 +276,12 @@ or_trouble<account_orders> unpaid_orders(wire_session& with, patience& waiting) 
   return out;
 }
 
-or_trouble<account_orders> own_orders(wire_session& with, service_day today, patience& waiting) {
+service_day oldest_order_day(wire_session& with, service_day today) {
   constexpr auto kDaysBackMin = 30;
-  auto const days_back =
-      std::max(kDaysBackMin, with.line().info().value_or(server_info{}).presale_days);
+  return today + -std::max(kDaysBackMin, with.line().info().value_or(server_info{}).presale_days);
+}
+
+or_trouble<account_orders> own_orders(wire_session& with, service_day today, patience& waiting) {
   auto unpaid = unpaid_orders(with, waiting);
   if (!unpaid) {
     return unpaid;
@@ -290,7 +292,7 @@ or_trouble<account_orders> own_orders(wire_session& with, service_day today, pat
                                {"pageIndex", "0"},
                                {"pageSize", "50"},
                                {"query_where", "G"},
-                               {"queryStartDate", to_text(today + -days_back)},
+                               {"queryStartDate", to_text(oldest_order_day(with, today))},
                                {"queryEndDate", to_text(today)},
                                {"queryType", "1"},
                                {"sequeue_train_name", ""}},

@@ -69,6 +69,8 @@ struct account_orders {
   std::vector<own_order> all;
   bool is_one_queued = false;  // the host is still busy with it
 };
+// The first day on which an order for a train that has not left can have been made.
+service_day oldest_order_day(wire_session&, service_day today);
 or_trouble<account_orders> own_orders(wire_session&, service_day today, patience&);
 or_trouble<account_orders> unpaid_orders(wire_session&, patience&);
 // chepiao only. Changes all tickets of a paid order, which stay valid until any surcharge is paid.

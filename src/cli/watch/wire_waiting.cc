@@ -56,6 +56,22 @@ or_trouble<std::string> number_given(wire_session& with, patience& waiting) {
   return in_trouble(trouble_kind::not_known);
 }
 
+waitlist_request read_waitlist_request(json::value const& listed) {
+  auto out = waitlist_request{stringified_at(listed, "reserve_no"), {}, {}};
+  for (auto const& each : array_at(listed, "needs")) {
+    out.choices.push_back(
+        {.leaves = stringified_at(each, "train_date") + ' ' + stringified_at(each, "start_time"),
+         .train = stringified_at(each, "board_train_code"),
+         .from = stringified_at(each, "from_station_name"),
+         .to = stringified_at(each, "to_station_name")});
+  }
+  for (auto const& each : array_at(listed, "passengers")) {
+    out.passengers.push_back(
+        {stringified_at(each, "passenger_name"), stringified_at(each, "passenger_id_no")});
+  }
+  return out;
+}
+
 }  // namespace
 
 or_trouble<std::string> join_waitlist(wire_session& with,
@@ -90,20 +106,22 @@ or_trouble<std::string> join_waitlist(wire_session& with,
   return number_given(with, waiting);
 }
 
-or_trouble<std::vector<std::string>> places_in_line(wire_session& with,
-                                                    service_day from,
-                                                    service_day to,
-                                                    patience& waiting) {
-  auto const answer = with.step(
-      "afterNateOrder/queryUnHonourHOrder",
-      {{"page_no", "0"}, {"query_start_date", to_text(from)}, {"query_end_date", to_text(to)}},
-      waiting);
+// Servers apply the dates to the day of travel, or to the day on which the request was made.
+or_trouble<std::vector<waitlist_request>> waitlist_requests(wire_session& with,
+                                                            service_day today,
+                                                            service_day last_day,
+                                                            patience& waiting) {
+  auto const answer = with.step("afterNateOrder/queryUnHonourHOrder",
+                                {{"page_no", "0"},
+                                 {"query_start_date", to_text(oldest_order_day(with, today))},
+                                 {"query_end_date", to_text(last_day)}},
+                                waiting);
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  auto out = std::vector<std::string>{};
+  auto out = std::vector<waitlist_request>{};
   for (auto const& each : array_at(*answer, "list")) {
-    out.push_back(stringified_at(each, "reserve_no"));
+    out.push_back(read_waitlist_request(each));
   }
   return out;
 }

@@ -18,7 +18,7 @@ constexpr auto kOrdersPerPage = std::size_t{50};
 // Asks for one part after the other, until there is enough or no more.
 class order_walk : public std::enable_shared_from_this<order_walk> {
  public:
-  using teller = std::move_only_function<json::object(json::array)>;
+  using teller = std::move_only_function<void(json::array, bool)>;
 
   order_walk(desk const& d, http::request from, order_reach reach, reply_to reply, teller tell)
       : desk_{d},
@@ -54,13 +54,7 @@ class order_walk : public std::enable_shared_from_this<order_walk> {
     ask(next);
   }
 
-  void finish(bool more) {
-    auto data = tell_(std::move(all_));
-    if (more) {
-      data["more"] = true;
-    }
-    reply_->respond(told(std::move(data)));
-  }
+  void finish(bool more) { tell_(std::move(all_), more); }
 
   desk const& desk_;
   http::request const from_;
@@ -79,13 +73,31 @@ std::size_t count_in(std::string_view text, std::size_t otherwise) {
 
 }  // namespace
 
+void read_orders(desk const& d,
+                 asked const& a,
+                 order_reach reach,
+                 reply_to reply,
+                 std::move_only_function<void(json::array, bool)> then) {
+  std::make_shared<order_walk>(d, a.request(), std::move(reach), std::move(reply), std::move(then))
+      ->ask();
+}
+
+void respond_with_orders(http::responder& reply, json::object data, bool more) {
+  if (more) {
+    data["more"] = true;
+  }
+  reply.respond(told(std::move(data)));
+}
+
 void with_orders(desk const& d,
                  asked const& a,
                  order_reach reach,
                  reply_to reply,
                  std::move_only_function<json::object(json::array)> tell) {
-  std::make_shared<order_walk>(d, a.request(), std::move(reach), std::move(reply), std::move(tell))
-      ->ask();
+  auto then = [reply, tell = std::move(tell)](json::array all, bool more) mutable {
+    respond_with_orders(*reply, tell(std::move(all)), more);
+  };
+  read_orders(d, a, std::move(reach), std::move(reply), std::move(then));
 }
 
 json::array page_of(json::array const& all, std::string_view index, std::string_view size) {

@@ -48,6 +48,14 @@ struct order_reach {
 };
 inline constexpr auto kOrdersReadMax = std::size_t{1'000};
 
+// Calls then(orders, more) with the newest first, or responds with the error.
+void read_orders(desk const&,
+                 asked const&,
+                 order_reach,
+                 reply_to,
+                 std::move_only_function<void(boost::json::array, bool)> then);
+void respond_with_orders(http::responder&, boost::json::object data, bool more);
+
 // Answers with the data that tell(orders) makes of them, the newest first. The data also gets
 // "more": true if older orders were not read because of `orders_max`.
 void with_orders(desk const&,

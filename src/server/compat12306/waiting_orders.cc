@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 
+#include "platform/base/await_result.h"
 #include "platform/text/json_members.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/order_reading.h"
@@ -63,22 +64,52 @@ std::string number_in(asked const& a) {
   return std::string{a.has("reserve_no") ? a["reserve_no"] : a["sequence_no"]};
 }
 
+// A request that still waits has no tickets to name its passengers. Blocks.
+result<void> add_waiting_passengers(desk const& d, json::object& listed) {
+  auto const id = parse_order_id(string_at(listed, "reserve_no")).value_or(order_id{});
+  auto const order =
+      TRY(await_result<order_view>([&](auto done) { d.c.sales.find_order(id, std::move(done)); }));
+  auto& people = listed["passengers"].emplace_array();
+  for (auto i = std::size_t{0}; order.waits_for && i < order.waits_for->passengers.size(); ++i) {
+    if (auto const who = d.c.accounts.find(order.waits_for->passengers[i].passenger, id)) {
+      people.push_back(
+          json::object{{"passenger_name", who->name}, {"passenger_id_no", who->masked_number}});
+    }
+  }
+  return {};
+}
+
+void respond_with_passengers(desk const& d, reply_to reply, json::array page, bool more) {
+  on_reader(d, std::move(reply), [&d, page = std::move(page), more](reply_to const& to) mutable {
+    for (auto& each : page) {
+      if (auto const added = add_waiting_passengers(d, each.get_object()); !added) {
+        return to->respond(refused(added.error()));
+      }
+    }
+    respond_with_orders(*to, {{"flag", true}, {"list", std::move(page)}}, more);
+  });
+}
+
 void tell_waiting_orders(desk const& d, asked const& a, reply_to reply, bool waiting) {
   auto first = std::string{a["query_start_date"]};
-  with_orders(d, a, {.orders_max = kOrdersReadMax, .first_day = first}, std::move(reply),
-              [waiting, first, last = std::string{a["query_end_date"]},
-               index = std::string{a["page_no"]}](json::array const& all) {
-                auto out = json::array{};
-                for (auto const& each : all) {
-                  auto const& order = each.get_object();
-                  auto const made = date_of(string_at(order, "created_at"));
-                  if (!order.at("waits_for").is_null() && still_waits(order) == waiting &&
-                      is_within(made, first, last)) {
-                    out.push_back(waiting_order_of(order));
-                  }
-                }
-                return json::object{{"flag", true}, {"list", page_of(out, index)}};
-              });
+  auto then = [&d, reply, waiting, first, last = std::string{a["query_end_date"]},
+               index = std::string{a["page_no"]}](json::array const& all, bool more) {
+    auto out = json::array{};
+    for (auto const& each : all) {
+      auto const& order = each.get_object();
+      auto const made = date_of(string_at(order, "created_at"));
+      if (!order.at("waits_for").is_null() && still_waits(order) == waiting &&
+          is_within(made, first, last)) {
+        out.push_back(waiting_order_of(order));
+      }
+    }
+    if (waiting && !out.empty()) {
+      return respond_with_passengers(d, reply, page_of(out, index), more);
+    }
+    respond_with_orders(*reply, {{"flag", true}, {"list", page_of(out, index)}}, more);
+  };
+  read_orders(d, a, {.orders_max = kOrdersReadMax, .first_day = first}, std::move(reply),
+              std::move(then));
 }
 
 }  // namespace

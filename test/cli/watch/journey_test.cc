@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "sales/command/refusals.h"
 #include "test/cli/watch/wire_host.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/temporary_folder.h"
@@ -732,6 +733,78 @@ TEST_F(journey_of_two, gives_up_a_waitlist_place_that_includes_who_has_a_ticket_
   EXPECT_TRUE(looks(2));
   EXPECT_EQ(ordered_for(), "张三");
   EXPECT_TRUE(host.waiting.empty());
+}
+
+TEST_F(journey_of_two, leaves_out_who_is_on_the_waitlist_until_that_ends) {
+  host.others_waiting = {{.number = "H9", .day = "2026-11-30"},
+                         {.number = "H8", .day = "2026-12-01", .people = {"李四"}}};
+  host.seats = 5;
+  EXPECT_TRUE(looks(2));
+  EXPECT_EQ(ordered_for(), "李四");
+  EXPECT_TRUE(has_logged("passenger 1 is on the waitlist"));
+  host.orders.front().is_paid = true;
+  host.lists_waiting = false;
+  start();
+  EXPECT_TRUE(looks(2)) << "an error does not say that the request has ended";
+  host.lists_waiting = true;
+  host.others_waiting.clear();
+  EXPECT_FALSE(looks(20));
+  EXPECT_EQ(ordered_for(), "李四|张三");
+}
+
+TEST_F(watched_journey, ends_when_another_waitlist_request_is_served) {
+  host.others_waiting = {{.number = "H9", .day = "2026-11-30"}};
+  host.seats = 5;
+  ASSERT_TRUE(looks(2));
+  host.orders = std::exchange(host.others_waiting, {});
+  host.orders.front().is_paid = true;
+  EXPECT_FALSE(looks(20));
+  EXPECT_EQ(so_far().order, "H9");
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, does_not_join_the_waitlist_for_who_has_joined_meanwhile) {
+  wish.may_wait = true;
+  EXPECT_TRUE(looks(5));
+  host.others_waiting = {{.number = "H9", .day = "2026-11-30"}};
+  host.has_waitlist = true;
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(host.waiting.empty());
+}
+
+TEST_F(watched_journey, is_ordered_where_the_waitlist_cannot_be_read) {
+  host.lists_waiting = false;
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+}
+
+TEST_F(watched_journey, gives_up_a_waitlist_place_of_the_day_before) {
+  wish.may_wait = host.has_waitlist = true;
+  host.waiting_since = "2026-11-20";
+  EXPECT_TRUE(looks());
+  waiting.wait(std::chrono::hours{24});
+  host.seats = 1;
+  EXPECT_FALSE(looks(2));
+  EXPECT_TRUE(host.waiting.empty());
+}
+
+TEST_F(journey_of_two, is_for_both_again_when_it_is_edited_to_another_journey) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true});
+  EXPECT_TRUE(looks());
+  wish.days = {*parse_service_day("2026-12-01")};
+  start();
+  host.seats = 5;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(ordered_for(), "张三|张三 李四");
+}
+
+TEST_F(journey_of_two, stops_when_only_a_child_is_left_who_cannot_be_ordered_alone) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true});
+  host.seats = 5;
+  host.refusal = row_of(refusal_code::child_alone).text_zh;
+  EXPECT_FALSE(looks(2));
+  EXPECT_EQ(so_far().state, job_state::stopped);
+  EXPECT_TRUE(has_told(event::over));
 }
 
 TEST_F(journey_of_two, ends_its_group_with_a_partial_order) {

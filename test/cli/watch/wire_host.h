@@ -86,6 +86,9 @@ class wire_host final : public outbound::caller {
   std::string places;        // that were wished for with the last order: "1A 000"
   std::vector<order> orders;
   std::vector<std::string> waiting;
+  std::vector<order> others_waiting;  // waitlist requests that the client did not make
+  std::string waiting_since = "9999";  // the day of every request, by which chepiao lists them
+  bool lists_waiting = true;
   std::map<std::string, int> asked;  // how often, by path
   std::vector<instant> searched_at;
 
@@ -286,7 +289,7 @@ class wire_host final : public outbound::caller {
     if (path.ends_with("getPassengerDTOs")) {
       return data(fmt::format(R"({{"normal_passengers":{}}})", passengers));
     }
-    return path.contains("afterNate")          ? wait_steps(path)
+    return path.contains("afterNate")          ? wait_steps(path, form)
            : path.starts_with("/lcquery/")     ? changes(form)
            : path.starts_with("/otn/lcQuery/") ? choose_change(form)
                                                : order_steps(path, form);
@@ -400,7 +403,20 @@ class wire_host final : public outbound::caller {
                          : told{data(R"({"submitStatus":true,"isAsync":"1"})")};
   }
 
-  told wait_steps(std::string const& path) {
+  told waitlist(fields const& form) const {
+    auto out = std::vector<std::string>(waiting.empty() ? 0 : 1, R"({"reserve_no":"H1"})");
+    for (auto const& each : others_waiting) {
+      out.push_back(fmt::format(
+          R"({{"reserve_no":"{}","passengers":[{{"passenger_name":"{}"}}],"needs":[{{"board_train_code":"G1",)"
+          R"("from_station_name":"{}","to_station_name":"{}","train_date":"{}","start_time":"{}"}}]}})",
+          each.number, each.people.front(), station, each.to, each.day, leaves));
+    }
+    out.resize(form.at("query_start_date") <= waiting_since ? out.size() : 0);
+    return lists_waiting ? data(fmt::format(R"({{"list":[{}]}})", fmt::join(out, ",")))
+                         : outbound::answer{.status = 404, .headers = {}, .body = {}};
+  }
+
+  told wait_steps(std::string const& path, fields const& form) {
     if (path.ends_with("confirmHB")) {
       waiting.emplace_back("H1");
     }
@@ -408,7 +424,7 @@ class wire_host final : public outbound::caller {
       waiting.clear();
     }
     if (path.ends_with("queryUnHonourHOrder")) {
-      return data(waiting.empty() ? R"({"list":[]})" : R"({"list":[{"reserve_no":"H1"}]})");
+      return waitlist(form);
     }
     return data(
         R"({"face_flag":true,"flag":true,"jzdhDateE":"2026-11-30","jzdhHourE":"06:00","status":1,"reserve_no":"H1"})");
