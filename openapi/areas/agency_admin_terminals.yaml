@@ -272,7 +272,7 @@ schemas:
       features:
         type: array
         items: {type: string}
-        description: "What its program declared when it last registered: `booking_options`, `change_ticket`."
+        description: "What its program declared when it last registered: `booking_options`, `change_ticket`, `refund_pnr`."
       addresses: {type: array, items: {type: string}}
       enrolled: {type: boolean}
       status: {type: string, enum: [online, busy, quiet, offline, disabled, deleted]}

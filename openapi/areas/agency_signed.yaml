@@ -448,6 +448,7 @@ schemas:
     type: object
     properties:
       pnr: {type: string, minLength: 5, maxLength: 6}
+      refund: {type: [boolean, string], description: "For a train: `true` refunds issued tickets, less their fees. Without it a ticketed PNR is refused."}
       office: {type: string, pattern: "^[A-Z]{3}[0-9]{3}$", description: The office that does the work.}
       callbackUrl: {type: string, description: An http or https URL on a port and address that the operator allows.}
       priority: {type: [integer, string], description: From 1 (most urgent) to 5.}

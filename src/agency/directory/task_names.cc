@@ -13,7 +13,7 @@ constexpr auto kNames = std::to_array<std::string_view>(
     {"query_av", "book_pnr", "extract_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket",
      "extract_ticket_no", "authorize_pnr", "change_ticket"});
 constexpr auto kFeatureNames =
-    std::to_array<std::string_view>({"booking_options", "change_ticket"});
+    std::to_array<std::string_view>({"booking_options", "change_ticket", "refund_pnr"});
 
 }  // namespace
 

@@ -43,6 +43,7 @@ constexpr bool holds_fare(task_type type) {
 enum class terminal_feature : std::uint8_t {
   booking_options,  // the fare product, promo code, passenger types and extras of a rail booking
   change_ticket,
+  refund_pnr,  // `refund` in a rail cancel_pnr
 };
 using feature_set = std::bitset<kEnumCount<terminal_feature>>;
 

@@ -150,6 +150,10 @@ result<bureau::publication> draw_up(agency_cloud& all, account_id user, task_ord
   auto const now = all.with.time.now();
   auto const choice = TRY(choose_offices(all, *records, user, order));
   auto const who = TRY(member_who_may(all, *records, user, order.type));
+  // Refunding everybody takes the right to refund anybody.
+  if (choice.parameters.needs == agency::feature_set_of(agency::terminal_feature::refund_pnr)) {
+    TRY(member_who_may(all, *records, user, task_type::cancel_passenger));
+  }
   auto theirs = TRY(offices_for(choice));
   TRY(check_dates(choice.parameters, all.with.catalog.current()->schedule(), now));
   auto const office = theirs.size() == 1 ? std::optional{theirs.front()} : std::nullopt;

@@ -48,6 +48,13 @@ result<boost::json::value> read_segment_number(boost::json::value const& given,
   return boost::json::value(std::to_string(*number));
 }
 
+result<boost::json::value> read_task_flag(boost::json::value const& given,
+                                          std::string const& path) {
+  if (given.is_bool()) return given;
+  if (given != "true" && given != "false") return refuse(refusal_code::invalid_field, path);
+  return boost::json::value(given == "true");
+}
+
 result<void> read_passenger_options(json_fields const& fields, boost::json::object& into) {
   if (fields.has("type")) {
     auto const typed = TRY(fields.text("type", kOfferCodeMax));
@@ -79,6 +86,9 @@ result<void> put_infants_last(boost::json::array& passengers, std::string const&
 agency::feature_set features_needed(agency::task_type type, boost::json::object const& normal) {
   if (type == agency::task_type::change_ticket) {
     return agency::feature_set_of(agency::terminal_feature::change_ticket);
+  }
+  if (normal.contains("refund") && normal.at("refund").as_bool()) {
+    return agency::feature_set_of(agency::terminal_feature::refund_pnr);
   }
   auto const has_options =
       normal.contains("product") || normal.contains("promoCode") ||

@@ -19,6 +19,8 @@ namespace chepiao::api::cloud {
 result<boost::json::value> read_offer_code(boost::json::value const&, std::string const& path);
 // A number or its text, as text.
 result<boost::json::value> read_segment_number(boost::json::value const&, std::string const& path);
+// A boolean or, as forms send it, its text.
+result<boost::json::value> read_task_flag(boost::json::value const&, std::string const& path);
 
 // Adds a passenger's `type` and `extras`. ADT and CHD become the codes ADULT and CHILD.
 result<void> read_passenger_options(json_fields const&, boost::json::object& into);

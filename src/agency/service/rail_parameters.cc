@@ -38,6 +38,7 @@ enum class shape : std::uint8_t {
   code,
   segment,
   contact,
+  flag,
   train_types
 };
 
@@ -89,6 +90,7 @@ constexpr auto kChange = std::array{kPnr,
                                     parameter{"maxFare", shape::surcharge, false},
                                     kOffice};
 constexpr auto kOfBooking = std::array{kPnr, kOffice};
+constexpr auto kCancel = std::array{kPnr, parameter{"refund", shape::flag, false}, kOffice};
 constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
 constexpr auto kTicket = std::array{kPnr, kMaxFare, kOffice};
 constexpr auto kAuthorize = std::array{kPnr, parameter{"office", shape::office}};
@@ -107,8 +109,9 @@ std::span<parameter const> parameters_of(agency::task_type type) {
       return kAuthorize;
     case agency::task_type::change_ticket:
       return kChange;
-    case agency::task_type::extract_pnr:
     case agency::task_type::cancel_pnr:
+      return kCancel;
+    case agency::task_type::extract_pnr:
     case agency::task_type::extract_ticket_no:
       break;
   }
@@ -145,6 +148,7 @@ bool fits(shape wanted, std::string_view text) {
     case shape::code:
     case shape::segment:
     case shape::contact:
+    case shape::flag:
       break;
   }
   return true;
@@ -211,6 +215,7 @@ result<boost::json::value> read_rail_parameter(agency::task_type type,
   if (which.is == shape::passengers) return read_passengers(type, fields);
   if (which.is == shape::code) return read_offer_code(given.at(which.name), path);
   if (which.is == shape::segment) return read_segment_number(given.at(which.name), path);
+  if (which.is == shape::flag) return read_task_flag(given.at(which.name), path);
   if (which.is == shape::contact) {
     auto const typed = TRY(personal_text(fields, which.name));
     return boost::json::value(TRY(normal_line(half_width(typed), path)));

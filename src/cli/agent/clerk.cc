@@ -81,6 +81,13 @@ condition const* first_that_holds(std::vector<condition> const& all,
   return found == all.end() ? nullptr : &*found;
 }
 
+// A cancellation that refunds takes other commands.
+std::string play_name(handed_task const& task) {
+  auto const* const refund = task.params.if_contains("refund");
+  auto const refunds = refund != nullptr && refund->is_bool() && refund->get_bool();
+  return task.type == "cancel_pnr" && refunds ? "refund_pnr" : task.type;
+}
+
 // In place of the screen of a step that typed nothing.
 screen skipped() {
   return {.text = {}, .code = {}};
@@ -201,6 +208,9 @@ clerk::shown clerk::take(step const& what, command_words& words) {
   if (auto places = places_on(*last, words); !places.empty()) {
     words.learn("places", std::move(places));
   }
+  if (auto places = all_places_on(*last); !places.empty()) {
+    words.learn("everybody", std::move(places));
+  }
   learn_from(*last, what, words);
   leave_out_others(what.only, words, *last);
   return last;
@@ -247,7 +257,7 @@ std::optional<outcome> clerk::change(handed_task const& task,
 }
 
 outcome clerk::perform(handed_task const& task, std::string const& office) {
-  auto const how = with_.plays.plays.find(task.type);
+  auto const how = with_.plays.plays.find(play_name(task));
   if (how == with_.plays.plays.end()) {
     return failed("not_offered", task.type);
   }
@@ -295,14 +305,14 @@ outcome clerk::find_out(handed_task const& task,
 }
 
 outcome clerk::verify(handed_task const& task, std::string const& office) {
-  auto const how = with_.plays.plays.find(task.type);
+  auto const how = with_.plays.plays.find(play_name(task));
   return how == with_.plays.plays.end() || !how->second.change
              ? outcome{.is = standing::unknown, .error = "the outcome cannot be determined"}
              : find_out(task, how->second, office, with_.host.slowest());
 }
 
 outcome clerk::settle(handed_task const& task, std::string const& office) {
-  auto const how = with_.plays.plays.find(task.type);
+  auto const how = with_.plays.plays.find(play_name(task));
   if (how == with_.plays.plays.end() || !how->second.change) {
     return {.is = standing::unknown};
   }

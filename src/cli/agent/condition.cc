@@ -192,6 +192,15 @@ bool holds(condition const& what, screen const& on, command_words const& words) 
           is_so(what.passengers, value_at(on, what.field), words));
 }
 
+std::string all_places_on(screen const& on) {
+  auto const count = names_in(value_at(on, "/names")).size();
+  auto out = std::string{};
+  for (auto place = std::size_t{1}; place <= count; ++place) {
+    out += fmt::format("{}{}", out.empty() ? "" : "/", place);
+  }
+  return out;
+}
+
 std::string places_on(screen const& on, command_words const& words) {
   auto const there = names_in(value_at(on, "/names"));
   auto out = std::string{};

@@ -17,5 +17,7 @@ std::string field_of(screen const&, std::string_view pointer);
 // Where the task's passengers stand among the names on the screen: "1/3". "" when one of them is
 // missing, or there are two of the name.
 std::string places_on(screen const&, command_words const&);
+// Of all those names: "1/2/3".
+std::string all_places_on(screen const&);
 
 }  // namespace chepiao::agent

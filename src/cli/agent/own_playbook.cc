@@ -5,7 +5,7 @@ namespace chepiao::agent {
 std::string_view own_playbook() {
   return R"toml(# What a terminal types at the host: docs/agencies/terminals.md. Where both hold, `done` counts.
 
-features = ["booking_options", "change_ticket"]
+features = ["booking_options", "change_ticket", "refund_pnr"]
 begin = ["IG", "SI:{own_office}"]
 again = ["failed", "finish_first", "idle", "in_progress", "modified", "overloaded", "sign_in_first", "stopping",
          "storage_full", "storage_failed", "too_many_sessions"]
@@ -59,6 +59,19 @@ change = "XEPNR@{pnr}"
 look = [
   { type = "RT{pnr}", not_done = [{ code = "ok" }, { code = "no_pnr" }], done = [
     { field = "/status", is = ["CANCELLED", "EXPIRED"] },
+  ] },
+]
+
+# A cancel_pnr with `refund`: cancel_passenger for everybody.
+[refund_pnr]
+steps = [
+  { type = "RT{pnr}", stop = [{ field = "/status", is = ["CANCELLED", "EXPIRED", "REFUNDED"], why = "hold_expired" }] },
+  { type = "XEP{everybody}" },
+]
+change = "@"
+look = [
+  { type = "RT{pnr}", not_done = [{ code = "ok" }, { code = "no_pnr" }], done = [
+    { field = "/status", is = ["CANCELLED", "EXPIRED", "REFUNDED"] },
   ] },
 ]
 

@@ -19,9 +19,9 @@ std::string complaint_about(std::string const& text) {
 
 TEST(playbook, of_the_program_knows_all_operations) {
   auto const all = read_playbook(own_playbook(), "own");
-  EXPECT_EQ(9, all.plays.size());
+  EXPECT_EQ(10, all.plays.size());
   for (auto const* type : {"book_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket",
-                           "authorize_pnr", "change_ticket"}) {
+                           "authorize_pnr", "change_ticket", "refund_pnr"}) {
     EXPECT_TRUE(all.plays.at(type).change) << type;
   }
   for (auto const* type : {"query_av", "extract_pnr", "extract_ticket_no"}) {
@@ -32,7 +32,7 @@ TEST(playbook, of_the_program_knows_all_operations) {
 TEST(playbook, of_an_earlier_release_declares_no_features) {
   EXPECT_TRUE(
       read_playbook("[extract_pnr]\nsteps = [{ type = \"RT{pnr}\" }]\n", "old").features.empty());
-  EXPECT_EQ(2, read_playbook(own_playbook(), "own").features.size());
+  EXPECT_EQ(3, read_playbook(own_playbook(), "own").features.size());
 }
 
 TEST(playbook, change_without_a_look_is_refused) {

@@ -55,6 +55,7 @@ const items = computed(() => {
 <template>
   <div class="space-y-3">
     <p>{{ t(`a.entry.confirm.effects.${order.type}`) }}</p>
+    <UiNotice v-if="draft.refund" tone="warn">{{ t('a.entry.confirm.refund') }}</UiNotice>
     <DetailList :items="items" class="rounded-lg border border-line bg-paper p-3" />
     <UiNotice v-if="draft.mode === 'all'" tone="warn">{{ t('a.entry.confirm.everyTerminal', { n: draft.terminals.length }) }}</UiNotice>
   </div>

@@ -8,7 +8,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { inLedgerCurrency } from '../../shared/ledgerMoney'
 import type { Kind } from './api'
-import { hasPassengers, hasPnr, hasTrip, segmentFrom, takesSeats, type Draft } from './draft'
+import { hasPassengers, hasPnr, hasTrip, mayRefund, segmentFrom, takesSeats, type Draft } from './draft'
 import type { DraftErrors } from './draftErrors'
 import PassengerFields from './PassengerFields.vue'
 import SegmentFields from './SegmentFields.vue'
@@ -70,6 +70,10 @@ function switchKind(kind: Kind): void {
       />
       <FormField v-if="isChange" v-model="draft.segment" class="@md:col-span-2" :label="t('a.entry.form.oldSegment')" :hint="t('a.entry.form.oldSegmentHint')" :error="errors['segment']" inputmode="numeric" maxlength="2" />
     </div>
+    <label v-if="mayRefund(draft)" class="flex items-start gap-2">
+      <input v-model="draft.refund" type="checkbox" class="mt-0.5 size-5 shrink-0" />
+      <span>{{ t('a.entry.form.refund') }}<span class="block text-sm text-muted">{{ t('a.entry.form.refundHint') }}</span></span>
+    </label>
     <p v-if="isChange" class="mb-2! font-medium">{{ t('a.entry.form.newRide') }}</p>
     <SegmentFields v-if="hasTrip(draft.type)" v-model="draft.segments" :kind="draft.kind" :is-booking="takesSeats(draft.type)" :errors="errors" />
     <TrainTypeField v-if="!hasPnr(draft.type) && draft.kind === 'rail'" v-model="draft.trainTypes" />

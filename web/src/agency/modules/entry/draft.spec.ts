@@ -15,6 +15,7 @@ it('gives back the task that filled the form', () => {
     { type: 'book_pnr', params: { kind: 'rail', ...ride, product: 'TRADE', promoCode: 'SPRING', passengers: [{ name: '张三', idType: 'NI', idNo: '1', type: 'SENIOR', extras: ['BIKE', 'BIKE'] }] }, priority: 3 },
     { type: 'change_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', ...ride }, priority: 3 },
     { type: 'change_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', ...ride, product: 'FLEX', segment: '2', passengers: [{ name: '张三' }], maxFare: '40' }, priority: 3 },
+    { type: 'cancel_pnr', params: { kind: 'rail', pnr: 'KQ7F3M', refund: true }, priority: 3 },
     { type: 'authorize_pnr', params: { kind: 'air', pnr: 'KQ7F3M', office: 'SHA001' }, priority: 3 },
     { type: 'query_av', params: { kind: 'rail', from: 'VNP', to: 'AOH', date: '2027-01-05', maxFare: '600', trainTypes: 'GD' }, priority: 3 },
     { type: 'issue_ticket', params: { kind: 'rail', pnr: 'KQ7F3M', maxFare: '553', office: 'BJP001' }, priority: 3, terminals: ['7'] },
@@ -26,7 +27,7 @@ it('gives back the task that filled the form', () => {
 })
 
 it('sends only the fields of the chosen operation, with codes in capitals', () => {
-  const draft = { ...draftFrom(booking, 'air'), type: 'cancel_pnr' as const, pnr: ' ｋｑ7f3m', extra: '', mode: 'auto' as const }
+  const draft = { ...draftFrom(booking, 'air'), type: 'cancel_pnr' as const, refund: true, pnr: ' ｋｑ7f3m', extra: '', mode: 'auto' as const }
   expect(orderOf(draft)).toEqual({ type: 'cancel_pnr', params: { kind: 'air', pnr: 'KQ7F3M' }, priority: 1 })
 })
 

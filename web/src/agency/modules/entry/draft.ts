@@ -21,6 +21,8 @@ export interface Draft {
   passengers: Passenger[]
   contact: string
   pnr: string
+  // Whether a rail cancel_pnr refunds issued tickets.
+  refund: boolean
   product: string
   promoCode: string
   // The place of the ride that a change replaces.
@@ -46,6 +48,7 @@ export const hasTrip = (type: TaskType): boolean => type === 'query_av' || type 
 export const hasPnr = (type: TaskType): boolean => type !== 'query_av' && type !== 'book_pnr'
 export const takesSeats = (type: TaskType): boolean => type === 'book_pnr' || type === 'change_ticket'
 export const hasPassengers = (type: TaskType): boolean => type === 'book_pnr' || type === 'cancel_passenger'
+export const mayRefund = ({ type, kind }: Draft): boolean => type === 'cancel_pnr' && kind === 'rail'
 export const namesTerminals = (mode: TerminalMode): boolean => mode === 'one' || mode === 'any' || mode === 'all'
 // In authorize_pnr the parameter `office` is the grantee, so it cannot choose who does the work.
 export const workingOffice = ({ type, office }: Draft): string => (type === 'authorize_pnr' ? '' : office)
@@ -100,6 +103,7 @@ export function draftFrom(order: Order, defaultKind: Kind): Draft {
     office: type === 'authorize_pnr' ? '' : office,
     grantee: type === 'authorize_pnr' ? office : '',
     ...texts,
+    refund: params['refund'] === true,
     maxFare: type === 'query_av' || type === 'change_ticket' ? '' : maxFare,
     surchargeMax: type === 'change_ticket' ? maxFare : '',
     seatFareMax: type === 'query_av' ? maxFare : '',
@@ -137,6 +141,7 @@ export function orderOf(draft: Draft): Order {
   const params = {
     kind,
     ...(hasPnr(type) && { pnr: asCode(draft.pnr) }),
+    ...(mayRefund(draft) && draft.refund && { refund: true }),
     ...(hasTrip(type) && tripParams(draft)),
     ...(type === 'change_ticket' && changeParams(draft)),
     ...(hasPassengers(type) && { passengers: draft.passengers.map((each) => passengerParams(draft, each)) }),

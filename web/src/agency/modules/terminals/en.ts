@@ -26,7 +26,7 @@ export default {
   simple: 'Simple terminal',
   simpleHint: 'Its program only fetches tasks and reports results. A booking, ticketing or other write that it does not report goes to manual review and is never resent automatically.',
   types: 'Operations',
-  features: { label: 'Its program supports', booking_options: 'Fares, passenger types and extras', change_ticket: 'Ticket changes', none: 'Basic bookings only, and no changes' },
+  features: { label: 'Its program supports', booking_options: 'Fares, passenger types and extras', change_ticket: 'Ticket changes', refund_pnr: 'Refunds of whole PNRs', none: 'Basic bookings only, and no changes' },
   slots: 'Tasks at once',
   queue: 'Queue limit',
   weight: 'Weight',

@@ -24,7 +24,7 @@ export default {
   simple: '简易终端',
   simpleHint: '程序只领取任务、回报结果。没有回报的预订、出票等写操作转人工处理，不会自动重发。',
   types: '可执行的业务',
-  features: { label: '程序支持', booking_options: '票价产品、票种和附加服务', change_ticket: '改签', none: '仅基本预订，不支持改签' },
+  features: { label: '程序支持', booking_options: '票价产品、票种和附加服务', change_ticket: '改签', refund_pnr: '全部退票', none: '仅基本预订，不支持改签' },
   slots: '同时执行数',
   queue: '排队上限',
   weight: '权重',

@@ -163,7 +163,7 @@ export default [
     title: 'Cancel a PNR',
     path: '/api/cancel_pnr',
     paragraphs: ['Cancels all passengers and segments, and cannot be undone. A `refund` is credited once.'],
-    table: { head: parameters, rows: [pnr] },
+    table: { head: parameters, rows: [pnr, ['`refund`', 'No', 'For a train: `true` refunds issued tickets, less their fees. Without it a ticketed PNR is refused.']] },
     example: 'cancel_pnr',
   },
   {
