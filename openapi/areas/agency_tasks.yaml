@@ -528,7 +528,7 @@ schemas:
             unused: {type: array, items: {type: string}, description: What was said and no task can ask for.}
       question:
         type: object
-        description: Why nothing is proposed, as a question to the user. A write is proposed only if every word was understood.
+        description: "Why nothing is proposed, as a question to the user. Only `not_offered` and `unclear_option` come with proposals, which lack those words."
         required: [code, words, text, text_zh]
         properties:
           code: {type: string, description: "A stable name for the reason, such as `negated` (docs/agencies/text-entry.md)."}

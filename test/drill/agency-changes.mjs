@@ -82,7 +82,7 @@ function sceneOf(agency, caller) {
 
 async function olderTerminal(check, { caller, run }, old) {
   await old.register()
-  const refused = [await run('change_ticket', { ...ride, pnr: 'KQ7F3M' }), await run('book_pnr', { ...ride, passengers: [person('张三', 1, { type: 'CHD' })] })]
+  const refused = [await run('change_ticket', { ...ride, pnr: 'KQ7F3M' }), await run('book_pnr', { ...ride, passengers: [person('张三', 1, { type: 'CHD' })] }), await run('cancel_pnr', { pnr: 'KQ7F3M', refund: true })]
   check('tasks that no terminal understands are refused at once', refused.every(({ code }) => code === 42212), show(refused))
   const wrong = [{ product: 'A^B' }, { passengers: [person('张三', 1, { type: 'INF' })] }, { passengers: [person('张三', 1, { extras: 'MEAL' })] }]
   const answers = await Promise.all(wrong.map((each) => caller.ask('book_pnr', { ...ride, passengers: [person('张三', 1)], ...each })))
@@ -140,6 +140,40 @@ async function changeAndRefund(check, scene) {
   check('the refund returns the fare and the surcharge', cancelled.cost < 0 && -cancelled.cost === Number(cancelled.result.refund) && -cancelled.cost === Number(cancelled.result.credited), show(cancelled))
   const payouts = await agency.told('GET', '/api/v1/admin/payouts')
   check('and nothing stays due', payouts.payouts.length === 0 && (await agency.balance()) === 0, show(payouts))
+}
+
+async function fromText(check, scene) {
+  const { agency, run, costing } = scene
+  const proposed = (text) => agency.told('POST', '/api/v1/task-proposals', { text }, agency.user)
+  const take = async (text, more) => {
+    const [{ type, params }] = (await proposed(text)).proposals
+    return costing(() => run(type, { ...params, ...more }))
+  }
+  const booked = await take('订 代理价 张三 E20000031 老人票 两份盒饭，李四 E20000032', ride)
+  check("a text books the operator's fare, type and extra", Number(booked.result?.fare) === 112 + 60 + 160, show(booked))
+  const { proposals, question } = await proposed('订 张三 带自行车')
+  check('what is not sold is asked about beside the booking', question?.code === 'not_offered' && proposals[0]?.type === 'book_pnr', show(proposals, question))
+  const released = await take(`${booked.pnr} 全部退票`)
+  check('refunding everybody releases a PNR without tickets', released.result?.status === 'CANCELLED' && released.cost === 0, show(released))
+
+  const pnr = await ticketed(scene, person('王五', 33), person('赵六', 34), person('婴儿', 35, { type: 'INF' }))
+  const changed = await take(`${pnr} 改签到${ride.date}`, { ...ride, train: 'X2', maxFare: 500 })
+  check('a text changes the tickets', changed.result?.journeys?.every(({ train }) => train === 'X2'), show(changed))
+  const refused = [await run('cancel_pnr', { pnr }), await run('cancel_pnr', { pnr, refund: 'false' }), await run('cancel_pnr', { pnr, refund: 'yes' })]
+  check('a ticketed PNR is not cancelled unless its refund is asked for', refused[0].result?.code === 'ticketed' && refused[1].result?.code === 'ticketed' && refused[2].code === 40001, show(refused))
+  const refunded = await take(`${pnr} 全部退票`)
+  check('a text refunds everybody', refunded.result?.status === 'REFUNDED' && refunded.cost < 0 && -refunded.cost === Number(refunded.result.credited), show(refunded))
+  const again = await take(`${pnr} 全部退票`)
+  check('and only once', again.statusCode === 'FAILED' && again.cost === 0, show(again))
+}
+
+async function refundWithoutRight(check, { agency, run }) {
+  const { operations } = await agency.member()
+  const allow = (list) => agency.told('PUT', `${admin}/members/publisher`, { types: list })
+  await allow(operations.filter((each) => each !== 'cancel_passenger'))
+  const refused = await run('cancel_pnr', { pnr: 'KQ7F3M', refund: true })
+  await allow(operations)
+  check('who may not refund a passenger may not refund everybody', refused.code === 40301, show(refused))
 }
 
 async function typeChange(own, pnr, train, product) {
@@ -307,6 +341,8 @@ export async function drill(check) {
     await options(check, scene)
     await deepCallback(check, scene)
     await changeAndRefund(check, scene)
+    await fromText(check, scene)
+    await refundWithoutRight(check, scene)
     await cancelledTrain(check, scene)
     await cancelledAfterTicketing(check, scene)
     const spare = [await ticketed(scene, person('戊', 15)), await ticketed(scene, person('己', 16))]

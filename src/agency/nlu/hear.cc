@@ -13,10 +13,12 @@
 #include "agency/nlu/flight_terms.h"
 #include "agency/nlu/heard.h"
 #include "agency/nlu/letters.h"
+#include "agency/nlu/offer_words.h"
 #include "agency/nlu/people_words.h"
 #include "agency/nlu/place_words.h"
 #include "agency/nlu/plain_text.h"
 #include "agency/nlu/price_words.h"
+#include "agency/nlu/ticket_changes.h"
 #include "agency/nlu/time_words.h"
 #include "agency/nlu/token_senses.h"
 #include "agency/nlu/train_words.h"
@@ -42,7 +44,8 @@ class listener {
         classes_{around},
         lines_{said},
         text_{on_one_line(lines_)},
-        small_{matching_form(text_)} {}
+        small_{matching_form(text_)},
+        offers_{around, is_air_ ? std::string_view{} : small_} {}
 
   heard listen() {
     while (at_ < text_.size()) {
@@ -56,6 +59,10 @@ class listener {
     end_run();
     out_.text = text_;
     resolve_senses(out_);
+    if (!is_air_) {
+      mark_ticket_changes(out_);
+      mark_unknown_offers(out_);
+    }
     out_.text = lines_;
     return std::move(out_);
   }
@@ -132,7 +139,7 @@ class listener {
            longest_word(small().substr(length), "、|。") == 0)
       length += kHanBytes;
     auto const name = small().substr(0, length);
-    if (length > 3 * kHanBytes || !is_name_around_word(name) ||
+    if (length > 3 * kHanBytes || !is_name_around_word(name) || offers_.read(name).length > 0 ||
         (length == 3 * kHanBytes && read_airport_name(name.substr(kHanBytes)).length > 0))
       return false;
     out_.people.push_back({.name = text_.substr(at_, length), .begin = at_});
@@ -150,10 +157,10 @@ class listener {
   }
 
   bool begins_known_word(std::string_view text) const {
-    auto const place = is_air_
-                           ? read_airport_name(text).length + read_airline_name(text, true).length
-                           : read_place(around_.schedule, text, false).length +
-                                 read_train_type(text).length + classes_.read(text).length;
+    auto const place =
+        is_air_ ? read_airport_name(text).length + read_airline_name(text, true).length
+                : read_place(around_.schedule, text, false).length + read_train_type(text).length +
+                      classes_.read(text).length + offers_.read(text).length;
     return place + read_day(text, around_.today).length + read_phrase(text).length +
                latin_length(text) >
            0;
@@ -386,8 +393,9 @@ class listener {
 
   bool take_known() {
     auto best = offer{};
-    for (auto const& each : {is_air_ ? offer{} : place(), day(), train(), train_type(),
-                             is_air_ ? offer{} : place_class(), count(), time(), phrase()}) {
+    for (auto const& each :
+         {is_air_ ? offer{} : place(), day(), train(), train_type(),
+          is_air_ ? offer{} : place_class(), option(), count(), time(), phrase()}) {
       if (each.length > best.length) {
         best = each;
       }
@@ -453,6 +461,17 @@ class listener {
     auto const read = classes_.read(small());
     return {read.length, [this, read] {
               set_once(out_.place_class, read.sign, sense::seat_class, read.length);
+            }};
+  }
+
+  offer option() {
+    auto const ends_name = run_is_latin() && !run_.contains(' ') && is_upper(rest().front());
+    auto read = ends_name ? offer_term{} : offers_.read(small());  // Julia Child
+    read.begin = at_;
+    return {read.length, [this, read] {
+              out_.offers.push_back(read);
+              pass(read.kind == offer_kind::passenger_type ? sense::passenger_type : sense::offer,
+                   read.length);
             }};
   }
 
@@ -582,6 +601,7 @@ class listener {
   std::string lines_;
   std::string text_;   // the same with blanks for line feeds
   std::string small_;  // as long as the text
+  offer_words offers_;
   std::size_t at_ = 0;
   std::string run_;
   std::size_t run_begin_ = 0;

@@ -31,6 +31,17 @@ struct named_person {
   std::size_t begin = 0;  // in heard::text
 };
 
+// Words that ask for a passenger type, a fare or an extra of a train.
+struct offer_term {
+  offer_kind kind = offer_kind::fare;
+  std::string code{};  // empty: it is not on sale
+  std::size_t per_ticket_max = 1;
+  std::uint32_t quantity = 0;  // 0: unsaid
+  bool is_brought = false;     // 带小孩
+  std::size_t begin = 0;       // in heard::text
+  std::size_t length = 0;
+};
+
 // A word or phrase of a sentence. Every word belongs to one, if only of sense::unknown.
 struct token {
   sense is = sense::unknown;
@@ -43,7 +54,9 @@ struct token {
   }
   bool reads() const { return is_any({sense::query, sense::look_up, sense::ticket_numbers}); }
   bool cancels() const { return is_any({sense::cancel, sense::refund, sense::gives_up}); }
-  bool writes() const { return cancels() || is_any({sense::book, sense::issue, sense::authorize}); }
+  bool writes() const {
+    return cancels() || is_any({sense::book, sense::issue, sense::authorize, sense::rebook});
+  }
   bool is_verb() const { return reads() || writes(); }
 };
 
@@ -65,6 +78,7 @@ struct heard {
   std::string place_class{};  // "O"
   std::uint32_t count = 0;    // of tickets; 0: unsaid
   std::vector<named_person> people{};
+  std::vector<offer_term> offers{};
   std::string train_types{};         // "GD"
   std::string max_fare{};            // "1280.5"
   std::vector<std::string> codes{};  // PNRs and offices: "KQ7F3M", "BJP001"

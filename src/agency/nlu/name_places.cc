@@ -20,6 +20,8 @@ constexpr auto kGreetingsAndThanks = std::string_view{
     "非常感谢|辛苦了|麻烦了|hi|hey|hello|dear|good morning|good afternoon|thanks|thx|thank you|"
     "many thanks|thanks a lot|cheers"};
 constexpr auto kRequestsOfSomebody = std::string_view{"请|麻烦|烦请|劳驾|劳烦|拜托|辛苦|让"};
+constexpr auto kWordsAboutName = std::string_view{
+    "的|先生|女士|is|is sick|wants|needs|changed his mind|changed her mind|backed out"};
 
 bool has_any_of(std::string_view text, std::initializer_list<std::string_view> signs) {
   return std::ranges::any_of(signs, [&](std::string_view each) { return text.contains(each); });
@@ -38,7 +40,8 @@ class name_layout {
   bool is_clear() const {
     if (std::ranges::all_of(names_, [&](std::size_t i) { return has_document(i); })) return true;
     return lists().size() == 1 && std::ranges::none_of(names_, [&](std::size_t i) {
-             return !has_document(i) && (is_sender(i) || is_addressed(i) || is_signature(i));
+             return !has_document(i) &&
+                    (is_sender(i) || heads_message(i) || is_addressed(i) || is_signature(i));
            });
   }
 
@@ -85,8 +88,8 @@ class name_layout {
     if (word.is == sense::people) {
       return sentence_.find({sense::people})->begin < all_[names_.front()].begin;
     }
-    return word.is_any(
-        {sense::pause, sense::person_detail, sense::passenger_type, sense::contact, sense::trip});
+    return word.is_any({sense::pause, sense::person_detail, sense::passenger_type, sense::offer,
+                        sense::contact, sense::trip});
   }
 
   // "王芳: …", and at the very start also "王芳, …" or a line of its own.
@@ -100,6 +103,23 @@ class name_layout {
                                          is_followed_by(i, {sense::person});
     return after.contains('\n') ||
            (!is_new_booking_ && (has_any_of(after, {",", "。", "!"}) || next_name_follows_blank));
+  }
+
+  // "王芳 HX4R2T 取消": a name apart from the request that follows it, of whom nothing is said.
+  bool heads_message(std::size_t i) const {
+    if (is_new_booking_ || signs_after(i).empty() || is_named_again(i)) return false;
+    if (word_before(i) < all_.size() && !signs_before(i).contains('\n')) return false;
+    auto const is_introduced = std::ranges::any_of(std::span{all_}.first(i), [](token const& each) {
+      return each.writes() || each.is_any({sense::code, sense::people, sense::person});
+    });
+    if (is_introduced || word_after(i) == all_.size()) return false;
+    auto const& next = all_[word_after(i)];
+    return !next.is_any({sense::gives_up, sense::person, sense::people, sense::passenger_type}) &&
+           !is_one_of(next, kConjunctions) && !is_one_of(next, kWordsAboutName);
+  }
+
+  bool is_named_again(std::size_t i) const {
+    return std::ranges::count(all_, all_[i].text, &token::text) > 1;
   }
 
   // "@王芳", "请王芳帮忙", "你好王芳, …", "我是王芳".

@@ -25,7 +25,7 @@ bool is_polite_request(heard const& sentence) {
 token const* completed_verb(heard const& sentence) {
   auto const found =
       std::ranges::adjacent_find(sentence.tokens, [](token const& a, token const& b) {
-        return is_one_of(a, "出票|出|开票|取消|授权|退票|订|预订|买") &&
+        return is_one_of(a, "出票|出|开票|取消|授权|退票|改签|订|预订|买") &&
                is_one_of(b, "了|好了|了没|了没有|过");
       });
   return found == sentence.tokens.end() ? nullptr : &*found;
@@ -74,6 +74,7 @@ task_type write_of(token const& verb, heard const& sentence) {
   if (verb.is == sense::issue) return task_type::issue_ticket;
   if (verb.is == sense::authorize) return task_type::authorize_pnr;
   if (verb.is == sense::book) return task_type::book_pnr;
+  if (verb.is == sense::rebook) return task_type::change_ticket;
   auto const singles_out =
       sentence.has_any({sense::people, sense::within, sense::from, sense::refund}) &&
       !sentence.has(sense::whole);
@@ -137,7 +138,8 @@ operation_choice choose_for_trip(heard const& sentence, retractions const& taken
       return question_about(doubt::inquiry, *inquiry);
   }
   auto const orders_tickets = [](token const& a, token const& b) {
-    return a.is == sense::wants && b.is == sense::count && b.text.ends_with("张");
+    return a.is == sense::wants && b.is_any({sense::count, sense::passenger_type, sense::offer}) &&
+           b.text.contains("张");
   };
   auto const implies_booking =
       (sentence.has(sense::person) && sentence.has_any({sense::service, sense::person_detail})) ||
@@ -164,7 +166,7 @@ operation_choice choose_operation(heard const& sentence, retractions const& take
   auto const names_pnr =
       has_route ? !std::ranges::all_of(sentence.codes, is_office_code) : !sentence.codes.empty();
   auto const acts_on_booking = sentence.has_any({sense::cancel, sense::refund, sense::gives_up,
-                                                 sense::issue, sense::authorize}) &&
+                                                 sense::issue, sense::authorize, sense::rebook}) &&
                                !(has_route && sentence.has(sense::query));
   auto const reads_booking = sentence.has(sense::ticket_numbers) ||
                              (!sentence.has_any({sense::place, sense::service, sense::date}) &&

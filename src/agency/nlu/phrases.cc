@@ -140,7 +140,8 @@ constexpr auto kPhrases = std::to_array<phrases>({
      "cancelled their trip|called off the trip"},
     {sense::unsupported,
      "病退|因病|非自愿|航变|全额退|免费退|退差价|退税|"
-     "改签|改期|变更|更改|修改|改名|升舱|降舱|换开|签转|分离|拆分|拆|合并|加人|添加|增加|恢复|"
+     "改签|改签成|"
+     "改期|变更|更改|修改|改名|升舱|降舱|换开|签转|分离|拆分|拆|合并|加人|添加|增加|恢复|"
      "撤回|收回|废票|值机|选座|行李|餐|轮椅|保险|发票|行程单|报销|备注|候补|酒店|宾馆|租车|接机|"
      "签证|天气|充值|余额|密码|rebook|reschedule|reissue|upgrade|split|void|revoke|undo|restore|"
      "reinstate|rename|add|check in|check-in|baggage|luggage|meal|wheelchair|insurance|invoice|"

@@ -18,13 +18,14 @@ enum class sense : std::uint8_t {
   ticket_numbers,
   authorize,
   gives_up,  // 不去了
+  rebook,    // of a rail ticket; see mark_ticket_changes()
   // Words that take back or limit what is asked.
   negation,
   exception,  // before what it excepts
   excepted,   // after it
   keep,
   correction,
-  change,  // corrects a trip, but cannot be done to a booking
+  change,  // corrects a trip
   condition,
   postponed,
   then,  // makes a condition of a reason before it: 付款了就出票
@@ -69,6 +70,7 @@ enum class sense : std::uint8_t {
   count,
   person,
   passenger_type,
+  offer,  // a fare or an extra
   person_detail,
   contact,
   code,

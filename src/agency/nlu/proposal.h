@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -11,6 +13,7 @@
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
+#include "platform/base/product_terms.h"
 #include "platform/base/service_day.h"
 
 namespace chepiao::intents {
@@ -27,7 +30,16 @@ struct proposal {
 // What a sentence asks for. With neither member it was not understood at all.
 struct interpretation {
   std::vector<proposal> proposals{};  // the likeliest first
-  std::optional<question> asks{};     // in place of proposals
+  std::optional<question> asks{};     // in place of proposals, or about a booking's options
+};
+
+enum class offer_kind : std::uint8_t { passenger_type, fare, extra };
+
+// Something that the operator sells to agencies.
+struct sold_offer {
+  offer_kind kind{};
+  coded_name name{};
+  std::size_t per_ticket_max = 1;  // of an extra
 };
 
 struct surroundings {
@@ -38,14 +50,15 @@ struct surroundings {
   bool books_rail = true;
   bool books_air = false;
   currency money{};  // of fare limits
+  std::vector<sold_offer> offers{};
 };
 
 constexpr auto kSaidMax = std::size_t{1'000};  // bytes; a longer text is not understood
 constexpr auto kProposalsMax = std::size_t{3};
 
 // What Chinese or English words, typed or spoken, ask for. A write is proposed only if every word
-// is accounted for. The same words always mean the same; nothing is looked up but the timetable and
-// the tables of airports and airlines. Proposals for flights have "kind": "air" in their
+// is accounted for. The same words always mean the same; nothing is looked up but the surroundings
+// and the tables of airports and airlines. Proposals for flights have "kind": "air" in their
 // parameters.
 interpretation propose(std::string_view said, surroundings const&);
 

@@ -8,6 +8,7 @@
 #include <boost/json.hpp>
 
 #include "agency/dispatch/ids.h"
+#include "agency/nlu/booking_options.h"
 #include "agency/nlu/chat_headers.h"
 #include "agency/nlu/flight_proposals.h"
 #include "agency/nlu/heard.h"
@@ -17,6 +18,7 @@
 #include "agency/nlu/plain_text.h"
 #include "agency/nlu/proposal.h"
 #include "agency/nlu/retractions.h"
+#include "agency/nlu/ticket_changes.h"
 #include "agency/nlu/train_words.h"
 
 namespace chepiao::intents {
@@ -43,7 +45,7 @@ class form {
     return *this;
   }
 
-  form& needs_people(bool with_documents) {
+  form& needs_people(bool with_documents, std::size_t count = 0) {
     auto people = json::array{};
     for (auto const& each : heard_.people) {
       auto one = json::object{{"name", each.name}};
@@ -57,7 +59,7 @@ class form {
       }
       people.push_back(std::move(one));
     }
-    while (type_ == task_type::book_pnr && people.size() < heard_.count) {
+    while (people.size() < count) {
       missing_.push_back(fmt::format("passengers[{}].name", people.size()));
       people.emplace_back(json::object{});
     }
@@ -67,6 +69,21 @@ class form {
     if (!people.empty()) {
       values_["passengers"] = std::move(people);
     }
+    return *this;
+  }
+
+  // After needs_people().
+  form& takes_options(std::vector<passenger_options> const& all) {
+    for (auto i = std::size_t{0}; i < all.size(); ++i) {
+      auto& one = values_["passengers"].as_array().at(i).as_object();
+      if (!all[i].type.empty()) one["type"] = all[i].type;
+      if (!all[i].extras.empty()) one["extras"] = json::value_from(all[i].extras);
+    }
+    return *this;
+  }
+
+  form& sets(char const* flag) {
+    values_[flag] = true;
     return *this;
   }
 
@@ -99,6 +116,16 @@ codes codes_in(heard const& h) {
     place = place.empty() ? each : place;
   }
   return out;
+}
+
+// A rail host refuses to cancel a ticketed PNR unless its refund is asked for.
+proposal refund_of_pnr(heard const& h) {
+  auto const said = codes_in(h);
+  return form{task_type::cancel_pnr, h}
+      .needs("pnr", said.pnr)
+      .sets("refund")
+      .takes("office", said.office)
+      .filled();
 }
 
 proposal about_booking(task_type type, heard const& h, bool speaks_of_authorizing) {
@@ -136,31 +163,79 @@ proposal query(heard const& h, journey const& way) {
       .filled();
 }
 
-proposal booking(heard const& h, journey const& way) {
-  return form{task_type::book_pnr, h}
+proposal booking(heard const& h, journey const& way, booking_options const& options) {
+  auto out = form{task_type::book_pnr, h}
+                 .needs("from", way.from)
+                 .needs("to", way.to)
+                 .needs("date", day_text(h))
+                 .needs("train", h.train)
+                 .takes("trainTypes", h.train.empty() ? h.train_types : "")
+                 .needs("class", h.place_class)
+                 .needs_people(true, std::max<std::size_t>(h.count, options.passengers.size()))
+                 .takes_options(options.passengers)
+                 .takes("contact", h.contact)
+                 .takes("product", options.product)
+                 .filled();
+  out.unused.insert(out.unused.end(), options.unused.begin(), options.unused.end());
+  return out;
+}
+
+proposal ticket_change(heard const& h, journey const& way, std::string const& product) {
+  auto const said = codes_in(h);
+  auto out = form{task_type::change_ticket, h};
+  out.needs("pnr", said.pnr)
       .needs("from", way.from)
       .needs("to", way.to)
       .needs("date", day_text(h))
       .needs("train", h.train)
-      .takes("trainTypes", h.train.empty() ? h.train_types : "")
       .needs("class", h.place_class)
-      .needs_people(true)
-      .takes("contact", h.contact)
-      .filled();
+      .takes("product", product)
+      .takes("office", said.office);
+  if (!h.people.empty()) out.needs_people(false);
+  return out.filled();
 }
 
-std::vector<proposal> about_journey(task_type type, heard const& h, surroundings const& around) {
-  auto const buys = type == task_type::book_pnr;
-  auto out = std::vector<proposal>{};
-  // A search may assume the whole run of a train, and a booking may not.
-  auto const ways = buys && h.places.empty() ? std::vector<journey>(1) : journeys_in(h, around);
-  for (auto const& way : ways) {
-    out.push_back(buys ? booking(h, way) : query(h, way));
-  }
+// A search may assume the whole run of a train, and a write may not.
+std::vector<journey> journeys_to_book(heard const& h, surroundings const& around) {
+  return h.places.empty() ? std::vector<journey>(1) : journeys_in(h, around);
+}
+
+interpretation searches(heard const& h, surroundings const& around) {
+  auto out = interpretation{};
+  for (auto const& way : journeys_in(h, around)) out.proposals.push_back(query(h, way));
+  return out;
+}
+
+interpretation bookings(heard const& h, surroundings const& around) {
+  auto const options = booking_options_in(h);
+  auto const ways = journeys_to_book(h, around);
+  auto out = interpretation{.asks = options.asks};
+  for (auto const& way : ways) out.proposals.push_back(booking(h, way, options));
   // Who names no train has to see first which there are.
-  if (buys && h.train.empty() && !h.places.empty() && out.size() < kProposalsMax) {
-    out.push_back(query(h, ways.front()));
+  if (h.train.empty() && !h.places.empty() && out.proposals.size() < kProposalsMax) {
+    out.proposals.push_back(query(h, ways.front()));
   }
+  return out;
+}
+
+interpretation ticket_changes(heard h, surroundings const& around) {
+  auto const options = booking_options_in(h);
+  if (options.asks) return {.asks = question{doubt::several_requests, options.unused}};
+  for (auto& words : unused_in_change(h)) h.unused.push_back(std::move(words));
+  auto out = interpretation{};
+  for (auto const& way : journeys_to_book(h, around)) {
+    out.proposals.push_back(ticket_change(h, way, options.product));
+  }
+  return out;
+}
+
+// The old ride of a change is shown as unused, because the host finds it by its stations.
+heard heard_again(std::string const& text, surroundings const& around, travel_mode mode) {
+  auto out = hear(text, around, mode);
+  auto const change = without_old_ride(out);
+  if (change.old_ride.empty()) return out;
+  out = hear(change.remaining, around, mode);
+  out.unused.insert(out.unused.begin(), change.old_ride.begin(), change.old_ride.end());
   return out;
 }
 
@@ -196,17 +271,25 @@ interpretation interpret(heard h, surroundings const& around, travel_mode mode) 
     return each.is == sense::authorize || is_one_of(each, "授权|authorized|authorised");
   });
   auto const taken_back = retractions_in(h);
-  if (taken_back.remaining != h.text) h = hear(taken_back.remaining, around, mode);
+  if (taken_back.remaining != h.text || h.has(sense::rebook)) {
+    h = heard_again(taken_back.remaining, around, mode);
+  }
   drop_repeated_names(h);
   auto const choice = choose_operation(h, taken_back);
   if (auto const* const asked = std::get_if<question>(&choice)) return {.asks = *asked};
   auto const* const type = std::get_if<task_type>(&choice);
   if (type == nullptr) return {};
   apply_exclusions(taken_back.exclusions, h);
+  if (*type == task_type::change_ticket) return ticket_changes(std::move(h), around);
+  if (*type == task_type::cancel_pnr && mode == travel_mode::rail && h.has(sense::refund)) {
+    return {.proposals = {refund_of_pnr(h)}};
+  }
   if (*type != task_type::query_av && *type != task_type::book_pnr) {
     return {.proposals = {about_booking(*type, h, speaks_of_authorizing)}};
   }
-  if (mode == travel_mode::rail) return {.proposals = about_journey(*type, h, around)};
+  if (mode == travel_mode::rail) {
+    return *type == task_type::book_pnr ? bookings(h, around) : searches(h, around);
+  }
   auto out = flight_proposals(*type, h, around.today);
   // Alone, CA1501 may be a PNR too.
   if (auto const* const flight = h.find({sense::service});

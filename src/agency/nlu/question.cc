@@ -43,9 +43,16 @@ constexpr auto kQuestionWordings = std::to_array<question_wording>({
      "“{}” was not understood and may change the meaning. Could you rephrase, or use the form?"},
     {"unclear_passengers",
      "无法确定“{}"
-     "”是旅客，还是发消息或收消息的人。要为哪几位旅客办理？请只保留旅客姓名，并写在一起。",
+     "”是旅客，还是发消息或收消息的人。要为哪几位旅客办理？"
+     "请只保留旅客姓名，一起写在操作之后，如“取消张三、李四”。",
      "“{}” may include who wrote or received the message. Who are the passengers? Name only "
-     "them, in one list."},
+     "them, in one list after the operation, as in “cancel John Smith and Mary Smith”."},
+    {"not_offered",
+     "没有找到与“{}”对应的票种、票价产品或附加服务。要改选一项，还是不带这项要求预订？",
+     "No passenger type, fare or extra on sale matches “{}”. Choose another, or book without "
+     "it?"},
+    {"unclear_option", "无法确定“{}”适用于哪几位旅客，或它与其他要求冲突。请在表单中选择。",
+     "It is unclear whom “{}” is for, or it conflicts with the rest. Please choose in the form."},
 });
 
 }  // namespace

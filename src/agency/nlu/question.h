@@ -20,9 +20,12 @@ enum class doubt : std::uint8_t {
   impossible_date,
   not_understood,
   unclear_passengers,
+  // These two come with the rest of a booking.
+  not_offered,
+  unclear_option,
 };
 
-// What the user is asked in place of a proposal.
+// What the user is asked.
 struct question {
   doubt about{};
   std::vector<std::string> words{};  // of the sentence, that raised it

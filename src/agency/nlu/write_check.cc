@@ -14,6 +14,7 @@
 #include "agency/nlu/flight_numbers.h"
 #include "agency/nlu/itinerary.h"
 #include "agency/nlu/name_places.h"
+#include "agency/nlu/ticket_changes.h"
 
 namespace chepiao::intents {
 namespace {
@@ -28,6 +29,7 @@ bool is_cancellation(task_type type) {
 bool is_verb_of(task_type type, token const& word) {
   if (is_cancellation(type)) return word.cancels();
   if (type == task_type::issue_ticket) return word.is == sense::issue;
+  if (type == task_type::change_ticket) return word.is == sense::rebook;
   return word.is == (type == task_type::book_pnr ? sense::book : sense::authorize);
 }
 
@@ -68,7 +70,7 @@ token_doubt doubt_in_new_booking(token const& word, heard const& sentence) {
           word.is_any({sense::date, sense::service, sense::airline, sense::seat_class,
                        sense::person, sense::passenger_type, sense::person_detail, sense::contact,
                        sense::people, sense::from, sense::to, sense::leaves, sense::preference,
-                       sense::trip, sense::wants, sense::whole, sense::using_office}),
+                       sense::trip, sense::wants, sense::whole, sense::using_office, sense::offer}),
           doubt::not_understood);
   }
 }
@@ -195,6 +197,7 @@ token_doubt doubt_of_token(task_type type, std::size_t i, heard const& sentence)
     case sense::unknown:
       return doubt::not_understood;
     default:
+      if (type == task_type::change_ticket) return doubt_in_change(i, sentence);
       return type == task_type::book_pnr ? doubt_in_new_booking(word, sentence)
                                          : doubt_in_existing_booking(type, i, sentence);
   }

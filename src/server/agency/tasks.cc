@@ -26,6 +26,7 @@
 #include "server/agency/fields.h"
 #include "server/agency/list_filters.h"
 #include "server/agency/search_token.h"
+#include "server/agency/sold_offers.h"
 #include "server/agency/task_json.h"
 #include "server/common/caller.h"
 
@@ -123,13 +124,15 @@ result<contract::AgencyProposals> propose_tasks(request_context const& c,
     auto const letter = letters.of(id);
     return letter == '?' ? std::string{} : std::string(1, letter);
   };
+  auto const today = c.schedule.today(c.time.now());
   auto const meaning = intents::propose(
       body.text, {.schedule = c.schedule,
-                  .today = c.schedule.today(c.time.now()),
+                  .today = today,
                   .class_sign = sign_of,
                   .books_rail = books_rail,
                   .books_air = !books_rail || kinds.contains(offices::office_kind::air),
-                  .money = agency::ledger_currency(*c.agencies)});
+                  .money = agency::ledger_currency(*c.agencies),
+                  .offers = sold_offers(c.catalog.prices(), c.catalog.products, today)});
   auto out = contract::AgencyProposals{};
   for (auto const& each : meaning.proposals) {
     out.proposals.push_back({.type = offices::name_of(each.type),

@@ -10,6 +10,7 @@
 
 #include "agency/directory/task_names.h"
 #include "agency/nlu/proposal.h"
+#include "platform/text/json_members.h"
 #include "test/agency/nlu/demo_railway.h"
 
 namespace chepiao::intents::test {
@@ -33,6 +34,7 @@ std::string text_of(json::array const& people) {
         out += fmt::format(":{}", std::string{value->as_string()});
       }
     }
+    for (auto const& extra : array_at(one, "extras")) out += "+" + std::string{extra.as_string()};
   }
   return out;
 }
@@ -59,6 +61,10 @@ std::string text_of(proposal const& p) {
   for (auto const& each : parameters.as_object()) {
     if (each.key() == "kind") {
       out += fmt::format(" {}", std::string{each.value().as_string()});
+      continue;
+    }
+    if (each.value().is_bool()) {
+      out += fmt::format(" {}={}", std::string{each.key()}, each.value().get_bool());
       continue;
     }
     if (each.key() == "segments") {
@@ -106,8 +112,11 @@ int check_corpus(std::string const& file, surroundings const& around) {
       ADD_FAILURE() << line;
       continue;
     }
-    EXPECT_EQ(understood(line.substr(0, at), around), line.substr(at + kMeans.size()))
-        << line.substr(0, at);
+    auto said = line.substr(0, at);
+    for (auto end = said.find("\\n"); end != std::string::npos; end = said.find("\\n")) {
+      said.replace(end, 2, "\n");
+    }
+    EXPECT_EQ(understood(said, around), line.substr(at + kMeans.size())) << said;
     ++sentences;
   }
   return sentences;
@@ -119,6 +128,35 @@ TEST(corpus, is_understood_as_it_says) {
 
 TEST(corpus, of_flights_is_understood_without_a_timetable) {
   EXPECT_GE(check_corpus("flight_corpus.txt", air_only()), 100);
+}
+
+surroundings with_offers() {
+  auto out = demo_railway();
+  out.offers = {{offer_kind::passenger_type, {"adult", "成人", "Adult"}},
+                {offer_kind::passenger_type, {"child", "儿童", "Child"}},
+                {offer_kind::passenger_type, {"student", "学生", "Student"}},
+                {offer_kind::passenger_type, {"over65", "长者", "Over 65"}},
+                {offer_kind::fare, {"saver", "特惠票", "Saver"}},
+                {offer_kind::fare, {"flex", "灵活票", "Flex"}},
+                {offer_kind::fare, {"cancel", "取消", "Return"}},
+                {offer_kind::extra, {"cycle", "自行车", "Cycle space"}},
+                {offer_kind::extra, {"meal", "盒饭", "Meal"}, 2}};
+  return out;
+}
+
+TEST(corpus, of_refunds_changes_and_options_is_understood) {
+  EXPECT_GE(check_corpus("offer_corpus.txt", with_offers()), 60);
+}
+
+TEST(propose, has_no_offers_of_its_own) {
+  EXPECT_EQ(understood("订明天G1 张三 学生票 特惠票 自行车", demo_railway()),
+            "ask not_offered: 学生票,特惠票,自行车 | book_pnr date=2026-12-21 train=G1 "
+            "passengers=张三 needs: from,to,class,passengers[0].idNo unused: 学生票,特惠票,自行车");
+}
+
+TEST(propose, leaves_flights_without_changes_and_the_refund_flag) {
+  EXPECT_EQ(understood("KQ7F3M 改签到明天", air_only()), "ask unsupported: 改签");
+  EXPECT_EQ(understood("KQ7F3M 全部退票", air_only()), "cancel_pnr pnr=KQ7F3M");
 }
 
 TEST(propose, lets_the_offices_decide_where_the_words_do_not) {
@@ -164,19 +202,22 @@ TEST(propose, has_no_write_with_an_unknown_word_anywhere) {
 TEST(propose, takes_any_text) {
   auto rng = chepiao::test::seeded_rng{11};
   auto const pieces = std::vector<std::string>{
-      "北京",  "到",         "上海", "明天", "G1",   "二等座", "张三", "取消",    "KQ7F3M",
-      "2张",   "\xE5",       "\xFF", " ",    "-",    "/",      "一",   "十",      "次",
-      "12月",  "下周",       "for ", "to ",  "G",    "９",     "。",   "\n",      "飞",
-      "经",    "回",         "往返", "PEK",  "SHA",  "CA1501", "国航", "儿童",    "2大",
-      "ZHANG", "2018-05-01", "护照", "编码", "Y",    "舱",     "中转", "25DEC26", ",",
-      "不要",  "不对",       "除了", "保留", "除外", "出票",   "订",   "腊月",    "初",
-      "以内",  "AV ",        "not ", "月底", "?",    "é"};
+      "北京",  "到",         "上海",   "明天", "G1",   "二等座", "张三", "取消",    "KQ7F3M",
+      "2张",   "\xE5",       "\xFF",   " ",    "-",    "/",      "一",   "十",      "次",
+      "12月",  "下周",       "for ",   "to ",  "G",    "９",     "。",   "\n",      "飞",
+      "经",    "回",         "往返",   "PEK",  "SHA",  "CA1501", "国航", "儿童",    "2大",
+      "ZHANG", "2018-05-01", "护照",   "编码", "Y",    "舱",     "中转", "25DEC26", ",",
+      "不要",  "不对",       "除了",   "保留", "除外", "出票",   "订",   "腊月",    "初",
+      "以内",  "AV ",        "not ",   "月底", "?",    "é",      "改签", "改到",    "学生票",
+      "带",    "自行车",     "特惠票", "两张", "(",    "和",     "李四"};
+  auto around = with_offers();
+  around.books_air = true;
   for (auto i = 0; i < 3'000; ++i) {
     auto said = std::string{};
     for (auto left = rng.below(14); left > 0; --left) {
       said += pieces[rng.below(pieces.size())];
     }
-    auto const all = propose(said, with_offices(true, true)).proposals;
+    auto const all = propose(said, around).proposals;
     EXPECT_LE(all.size(), kProposalsMax);
     for (auto const& each : all) {
       EXPECT_TRUE(json::parse(each.parameters).is_object()) << said;

@@ -109,6 +109,31 @@ async function sellAndChange({ open, step, t, server: { north, staff } }) {
     await page.getByRole('row', { name: /X2.*(灵活票|Flex)/ }).waitFor()
     await agent.inspect('changed')
   })
+
+  const say = async (text) => {
+    await page.getByLabel(t('a.entry.text.label')).fill(text)
+    await button(t('a.entry.text.fill')).click()
+  }
+
+  await step('a text fills in what is sold, and asks about the rest', async () => {
+    await agent.goto('/new-task')
+    await say('订灵活票 周晓彤 带大件行李 带自行车')
+    await page.getByText(t('a.entry.text.questionLeft')).waitFor()
+    assert.equal(await field('product').inputValue(), 'FLEX')
+    await agent.inspect('text-question')
+  })
+
+  await step('a text refunds everybody, after a warning of the fee', async () => {
+    const [{ pnr }] = (await north.api('GET', '/tasks?type=issue_ticket')).tasks
+    await say(`${pnr} 全部退票`)
+    await form.getByRole('checkbox', { name: t('a.entry.form.refund'), checked: true }).waitFor()
+    await agent.inspect('refund-form')
+    await button(t('a.entry.form.review')).click()
+    await page.getByText(t('a.entry.confirm.refund')).waitFor()
+    await agent.inspect('refund-confirm')
+    await button(t('a.entry.confirm.send')).click()
+    await task.getByText(t('a.tasks.statuses.refunded'), { exact: true }).first().waitFor()
+  })
 }
 
 export default async function (story) {

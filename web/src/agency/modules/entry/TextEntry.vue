@@ -27,6 +27,7 @@ const proposals = shallowRef<Proposal[]>([])
 const chosen = shallowRef<Proposal>()
 const question = shallowRef<Question>()
 const warning = ref('')
+const unused = computed(() => chosen.value?.unused.filter((words) => !question.value?.words.includes(words)) ?? [])
 const examples = computed(() => ['search', 'book', 'issue'].map((name) => t(`a.entry.text.examples.${kind}.${name}`)))
 
 function obstacle(proposal: Proposal): string | undefined {
@@ -48,17 +49,20 @@ const { run: interpret, pending, problem } = useAsyncAction(async (isTyped: bool
   warning.value = new TextEncoder().encode(said).length > bytesMax ? t('a.entry.text.tooLong') : ''
   if (warning.value) return
   const { proposals: all, question: asked } = await proposeTasks(said, isKindChosen ? kind : undefined)
-  if (asked) {
+  if (asked && !all.length) {
     question.value = asked
     // The ticketing of the sentence before must not stay ready below "don't issue".
     if (earlier && !hasTrip(earlier.type)) emit('withdraw')
     return
   }
-  proposals.value = all.filter((each) => !obstacle(each))
+  // The rail and the air reading of an operation on a PNR fill in the same form.
+  proposals.value = all.filter((each, i) => !obstacle(each) && (hasTrip(each.type) || all.findIndex(({ type }) => type === each.type) === i))
   const [first] = proposals.value
   if (!first) return void (warning.value = (all[0] && obstacle(all[0])) ?? t('a.entry.text.notUnderstood'))
   const sameKind = proposals.value.find((each) => kindOf(each) === kind && each.type === first.type && each.missing.length <= first.missing.length)
-  choose(sameKind ?? first, isTyped)
+  question.value = asked
+  // With an open question, the focus must not go on to the button that sends.
+  choose(sameKind ?? first, isTyped && !asked)
 })
 
 const voice = useVoice((heard, isFinal) => {
@@ -100,12 +104,12 @@ defineExpose({ clear })
     <UiProblem :problem="problem" />
     <UiNotice v-if="warning" tone="warn">{{ warning }}</UiNotice>
     <UiNotice v-if="question" tone="warn" class="wrap-anywhere">
-      <p class="font-medium">{{ t('a.entry.text.question') }}</p>
+      <p class="font-medium">{{ t(chosen ? 'a.entry.text.questionLeft' : 'a.entry.text.question') }}</p>
       <p>{{ reasonText({ zh: question.text_zh, en: question.text }) }}</p>
     </UiNotice>
-    <template v-else-if="chosen">
-      <p role="status" class="text-muted">{{ t(chosen.missing.length ? 'a.entry.text.incomplete' : 'a.entry.text.filled') }}</p>
-      <UiNotice v-if="chosen.unused.length" tone="warn">{{ t('a.entry.text.unused', { words: chosen.unused.join(', ') }) }}</UiNotice>
+    <template v-if="chosen">
+      <p v-if="!question" role="status" class="text-muted">{{ t(chosen.missing.length ? 'a.entry.text.incomplete' : 'a.entry.text.filled') }}</p>
+      <UiNotice v-if="unused.length" tone="warn">{{ t('a.entry.text.unused', { words: unused.join(', ') }) }}</UiNotice>
       <p v-if="proposals.length > 1" class="flex flex-wrap gap-x-4 gap-y-1 text-muted">
         {{ t('a.entry.text.or') }}
         <button v-for="(other, i) in proposals.filter((each) => each !== chosen)" :key="i" type="button" class="link min-h-6 text-start" @click="choose(other)">
@@ -113,7 +117,7 @@ defineExpose({ clear })
         </button>
       </p>
     </template>
-    <p v-else class="flex flex-wrap gap-x-4 gap-y-1 text-sm text-muted">
+    <p v-else-if="!question" class="flex flex-wrap gap-x-4 gap-y-1 text-sm text-muted">
       {{ t('a.entry.text.try') }}
       <button v-for="example in examples" :key="example" type="button" class="min-h-6 text-start underline decoration-line-strong underline-offset-4 hover:text-rail" @click="tryExample(example)">
         {{ example }}
