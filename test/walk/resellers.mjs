@@ -20,11 +20,12 @@ export async function recordPayment(world, kiosk, amount) {
   accountOf(world, kiosk).payments += amount
 }
 
-/** The booking keeps the rate of its first payment on account. */
+/** The booking keeps the rate of its first sale. */
+export const openAccount = (world, booking) => (booking.account ??= { charged: 0, rate: accountOf(world, booking.seller).rate })
+
 export async function payOnAccount(world, booking, order) {
   await world.call(booking.seller, 'POST', `admin/orders/${order.order_id}/payments`, { method: 'counter' })
-  booking.account ??= { charged: 0, rate: accountOf(world, booking.seller).rate }
-  booking.account.charged += order.due.amount
+  openAccount(world, booking).charged += order.due.amount
   booking.notePayment('counter', order.due.amount)
 }
 
@@ -47,11 +48,17 @@ export async function kioskFigures(world, kiosk) {
   const statements = await statementsOf(world, kiosk)
   const total = (item) => sum(statements, (statement) => statement[item].amount)
   const { balance } = await world.call('finance', 'GET', `admin/agency/members/${kiosk}`)
+  const { refunds_owed: owed } = await world.call(kiosk, 'GET', 'admin/counter/account')
+  let handedOver = 0
+  for (const { reference } of sold.filter((each) => refundedToAgency(each) > 0)) {
+    handedOver += sum((await world.call('auditor', 'GET', `admin/counter/orders/${reference}/cash`)).reseller.hand_overs, ({ amount }) => amount.amount)
+  }
   const { sales } = await world.call(kiosk, 'GET', 'admin/counter/account/sales')
   for (const statement of statements) if (statement.final && !pastMonths.has(statement.month)) pastMonths.set(statement.month, statement)
   const figures = [
     ['sales', 0 - total('sales'), sum(sold, ({ account }) => account.charged)],
     ['refunds', total('refunds'), sum(sold, refundedToAgency)],
+    ['refunds owed and handed over', owed.amount + handedOver, sum(sold, refundedToAgency)],
     ['commission', total('commission'), sum(sold, commissionOf)],
     ['payments', total('payments'), payments],
     ['closing balance', statements.at(-1).closing.amount, cents(balance)],

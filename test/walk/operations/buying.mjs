@@ -2,7 +2,7 @@
 import { channels, orderBody } from '../channels.mjs'
 import { dateOf, pass, seatClass } from '../company.mjs'
 import { parseParty, parseRide } from '../notation.mjs'
-import { kioskOf } from '../resellers.mjs'
+import { kioskOf, openAccount } from '../resellers.mjs'
 import { customers, office } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, wheelchairJourney, withFare } from './choices.mjs'
@@ -47,7 +47,8 @@ const ownChannel = (booking) => channels[booking.owner ? 'shop' : 'counter']
 
 /** Returns the order with what is still due. An empty voucher is refused. */
 async function redeem(world, booking, order, { code, isDead }) {
-  const { answer } = await attempt(ownChannel(booking).post(world, booking.owner, `orders/${order.order_id}/vouchers`, { code }))
+  const { answer } = await attempt((booking.seller ? channels.reseller : ownChannel(booking)).post(world, booking.owner ?? booking.request.buyer, `orders/${order.order_id}/vouchers`, { code }))
+  if (answer && !answer.due && booking.seller) openAccount(world, booking)
   if (answer) booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0))
   booking.spentDeadVoucher = Boolean(answer && isDead)
   return answer ?? order

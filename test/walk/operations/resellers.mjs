@@ -1,4 +1,6 @@
 // Operations on the kiosks' accounts. They sell, refund and change through the channel `reseller`.
+import { pass } from '../company.mjs'
+import { sum } from '../prices.mjs'
 import { kioskFigures, kiosks, recordPayment, setRate } from '../resellers.mjs'
 import { returnedTo } from '../staff.mjs'
 import { attempt } from '../world.mjs'
@@ -29,8 +31,36 @@ export const resellers = {
       const waived = booking?.live
       const { answer } = booking?.seller ? await attempt(world.call(booking.seller, 'POST', `admin/counter/orders/${booking.reference}/void`, {})) : {}
       if (!answer) return undefined
+      if (booking.cardPrice) booking.cardPrice = 0
       await returnedTo(world, booking)()
       return { waived, byOperator: true }
+    },
+  },
+
+  kioskHandsOver: {
+    weight: 0.5,
+    plan: (world, random) => ({ kiosk: random.pick(kiosks) }),
+    async run(world, { kiosk }) {
+      const { owed_refunds: owed } = await world.call(kiosk, 'GET', 'admin/counter/account')
+      if (owed.length === 0) return undefined
+      const id = owed[0].booking_id
+      const payOut = async () => (await world.call(kiosk, 'POST', `admin/counter/orders/${id}/payouts`, {})).cash_paid_out.amount
+      const due = sum(owed.filter(({ booking_id: of }) => of === id), ({ amount }) => amount.amount)
+      return { figures: [[`what ${kiosk} hands over`, [await payOut(), await payOut()], [due, 0]]] }
+    },
+  },
+
+  /** The walk's customers ride only on the passes that they buy in the shop. */
+  kioskSellsPass: {
+    weight: 0.3,
+    plan: (world, random) => ({ kiosk: random.pick(kiosks), isRefunded: random.chance(0.5) }),
+    async run(world, { n, kiosk, isRefunded }) {
+      const order = await world.call(kiosk, 'POST', 'admin/counter/card-orders', { card: { product: pass.code, holder: { name: 'Zo Lee' } } })
+      const booking = world.newBooking({ id: n, via: 'reseller', seller: kiosk, reference: order.order_id, cardPrice: isRefunded ? 0 : pass.product.amount })
+      await world.pay(booking, order, 'account')
+      if (isRefunded) await world.call(kiosk, 'POST', `admin/counter/orders/${order.order_id}/refunds`, {})
+      await world.read(booking)
+      return {}
     },
   },
 
