@@ -30,7 +30,7 @@ function labelOf(index: number): string {
       <dt>
         {{ labelOf(index) }}
         <span class="block text-sm text-muted">
-          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ money.reseller?.order_ids.includes(order_id ?? '') ? money.reseller.name : $t(`statement.methods.${method}`) }}</template>
+          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ method === 'counter' && money.reseller?.order_ids.includes(order_id ?? '') ? money.reseller.name : $t(`statement.methods.${method}`) }}</template>
         </span>
       </dt>
       <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText({ ...total, amount: Math.abs(total.amount) }) }}</dd>

@@ -33,9 +33,9 @@ it('tells the passenger where to get a refund', async () => {
 
 it('names the reseller for its own payments only', async () => {
   await signInWith()
-  const history = ['sold', 'changed'].map((order_id) => ({ what: 'paid' as const, at: '2026-12-17T18:00:00+08:00', method: 'counter' as const, order_id, total: yuan(31) }))
+  const history = ([['sold', 'voucher'], ['sold', 'counter'], ['changed', 'counter']] as const).map(([order_id, method]) => ({ what: 'paid' as const, at: '2026-12-17T18:00:00+08:00', method, order_id, total: yuan(31) }))
   const booking = sampleBooking({ money: { ...sampleBooking().money, history, reseller: { name: 'Harbour Kiosk', order_ids: ['sold'] } } })
-  expect(await textOf(() => h(BookingHistory, { booking }))).toMatch(/Harbour Kiosk.*Ticket office/)
+  expect(await textOf(() => h(BookingHistory, { booking }))).toMatch(/Voucher.*Harbour Kiosk.*Ticket office/)
   expect(['balance', 'counter'].map((method) => methodName(method, 'Harbour Kiosk', (key) => key))).toEqual(['Harbour Kiosk', 'statement.methods.counter'])
 })
 
