@@ -95,23 +95,47 @@ async function owners(check, { agency, clock, mail }) {
   check('the administrator hears in place of an owner who has left', events(await agency.disruptions(pnr, carl)) === 'platform_changed')
 }
 
-async function byStaff(check, { agency, callbacks, clock }) {
+async function byStaff(check, scene) {
+  const { agency, callbacks, clock } = scene
   const date = clock.date(8)
   const pnr = await agency.ticket(date, ['LI/NA', 'LI/BO'])
   const [{ order_id: order, tickets }] = await agency.orders()
   const queued = async () => (await agency.host('QT')).data.queues.RE ?? 0
   const before = await queued()
   const counter = `/api/v1/admin/counter/orders/${order}`
-  await agency.told('PUT', `/api/v1/admin/orders/${order}/passenger-name`, { ticket_id: tickets[1].ticket_id, name: 'LI/BAO' })
+  const correct = () => agency.told('PUT', `/api/v1/admin/orders/${order}/passenger-name`, { ticket_id: tickets[1].ticket_id, name: 'LI/BAO' })
+  await correct()
+  await correct()
   const refund = () => agency.client.call('POST', `${counter}/refunds`, { body: { ticket_ids: [tickets[0].ticket_id] }, token: agency.staff, key: 'repeated-refund' })
   const returned = (await refund()).body.order.refunded.amount
+  await restart(scene)
   await refund()
   const change = await agency.told('POST', `${counter}/changes`, { departure_id: (await agency.departures(date)).X2, from: 'AAA', to: 'EEE', class: 'second' })
   if (change.order.status !== 'TICKETED') await agency.told('POST', `/api/v1/admin/orders/${change.order.order_id}/payments`, { method: 'counter' })
+  await agency.latest(pnr, 'changed_by_staff')
   const all = await agency.disruptions(pnr)
-  check('steps at the counter are announced once each', events(all) === 'name_corrected,refunded_by_staff,changed_by_staff' && await queued() === before + 3, JSON.stringify(all))
+  check('steps at the counter are announced once each, across a kill', events(all) === 'name_corrected,refunded_by_staff,changed_by_staff' && await queued() === before + 3, JSON.stringify(all))
   check('with the amount, and what is booked now', all[1].details.amount === (returned / 100).toFixed(2) && all[0].details.legs[0].train === 'X2' && all[0].text_en.includes('Before: X1'), JSON.stringify(all))
-  await until('the callbacks', () => callbacks.heard.filter(({ said }) => said.pnr === pnr).length === 3)
+  const firstLines = (rows) => rows.map(({ text_en: text }) => text.split('\n')[0]).join()
+  check('and with the passenger, by number and by name', all.map(({ details }) => details.passengers).join() === '2,1,2' && firstLines(all) === 'For: LI/BAO,For: LI NA,For: LI/BAO'
+    && firstLines((await agency.inbox()).slice(0, 3)) === firstLines(all), `${all.map(({ details }) => details.passengers)} ${firstLines(all)} ${firstLines(await agency.inbox())}`)
+  await until('the callbacks', () => new Set(callbacks.heard.filter(({ said }) => said.pnr === pnr).map(({ id }) => id)).size === 3)
+}
+
+async function ownStepsAndFees(check, { agency, clock }) {
+  const pnr = await agency.ticket(clock.date(2), ['LI/NA', 'LI/BO'])
+  const [{ order_id: order, tickets }] = await agency.orders()
+  await agency.host(`RT${pnr}^XEP1^@`)
+  await agency.told('POST', `/api/v1/admin/counter/orders/${order}/fee-returns`, { reason: 'other', amount: 500 })
+  const fee = await agency.latest(pnr, 'fee_returned')
+  check("a returned fee is announced, and the agent's own refund is not", fee.details.amount === '5.00' && events(await agency.disruptions(pnr)) === 'fee_returned', JSON.stringify(await agency.disruptions(pnr)))
+  await agency.told('POST', `/api/v1/admin/orders/${order}/refunds`, { ticket_ids: [tickets[1].ticket_id], reason: 'other' })
+  const waived = await agency.latest(pnr, 'refunded_by_staff')
+  check('a refund without a fee names its passenger', waived.details.passengers.join() === '2' && waived.details.amount === '200.00', JSON.stringify(waived))
+
+  const held = await agency.hold(clock.date(9))
+  await agency.told('POST', `/api/v1/admin/orders/${(await agency.orders())[0].order_id}/payments`, { method: 'counter' })
+  check('a held PNR that the counter tickets is announced', (await agency.latest(held, 'paid_at_counter')).details.bookingStatus === 'ticketed')
 }
 
 async function manyAcrossKills(check, scene) {
@@ -142,6 +166,11 @@ async function compensation(check, scene) {
   const { examples } = await agency.told('GET', '/api/v1/admin/compensation/scheme')
   await agency.told('PUT', '/api/v1/admin/compensation/scheme', { ...examples.find(({ code }) => code === 'delay_repay').scheme, automatic: false })
   const pnr = await agency.ticket(clock.date(1))
+  const [{ order_id: order }] = await agency.orders()
+  const isFreeInApi = async () => {
+    const { orders, journeys } = await agency.told('GET', `/api/v1/admin/bookings/${order}`)
+    return [orders[0], journeys[0]].map(({ legs }) => legs[0].fee_free).join()
+  }
   const before = (await agency.host('QT')).data.queues.RE
   await agency.dispatch((await agency.departures(clock.date(1))).X1, 'delay', { minutes: 75 })
   await agency.latest(pnr, 'delayed')
@@ -152,7 +181,7 @@ async function compensation(check, scene) {
   }
   await later(day + day / 12)
   const due = await agency.latest(pnr, 'compensation_due')
-  const wasFree = await isFree()
+  const [wasFree, wasFreeInApi] = [await isFree(), await isFreeInApi()]
   await later(2 * day)
   // The review at the start may come before the departure closes.
   const paid = await until('the payment', async () => {
@@ -161,6 +190,7 @@ async function compensation(check, scene) {
   })
   check('compensation is announced, and paid without a claim', due.details.amount === '200.00' && paid.details.amount === '200.00', JSON.stringify([due, paid]))
   check('then no free refund is offered', wasFree && !await isFree() && due.details.feeFree && !paid.details.feeFree)
+  check('nor by the order or the journey', wasFreeInApi === 'true,true' && await isFreeInApi() === 'false,false', `${wasFreeInApi} ${await isFreeInApi()}`)
   check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === before + 2)
 }
 
@@ -188,8 +218,9 @@ export async function drill(check) {
   const agency = new DisruptedAgency(server)
   try {
     await agency.open()
-    for (const part of [delayThenMove, subscription, owners, byStaff, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
-    check('no message names a passenger', !/LI\/NA|E2000/.test(JSON.stringify([callbacks.heard, await agency.disruptions('')])))
+    for (const part of [delayThenMove, subscription, owners, byStaff, ownStepsAndFees, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
+    const stored = onPostgres ? [] : query(join(server.data, 'agency/bureau.db'), 'SELECT * FROM disruptions')
+    check('no callback, email or stored message names a passenger', !/LI[/ ](NA|BO|BAO)|E2000/.test(JSON.stringify([callbacks.heard, mail.emailsTo('carl@example.net'), stored])))
     if (!onPostgres) await upgrade(check, { agency, clock })
   } finally {
     agency.close()

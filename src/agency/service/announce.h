@@ -9,7 +9,7 @@ struct agency_cloud;
 
 namespace chepiao::agency {
 
-// Delivers an event that the notice log lacks, as the disruption feed does, once for its source.
+// Delivers an event that the journal lacks, as the disruption feed does, once for its source.
 // The order store must have its effects. Blocks, and throws when it cannot read a database.
 result<void> announce_disruption(api::agency_cloud&, disruption const&);
 

@@ -1,6 +1,7 @@
 #include "agency/service/disruption.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <utility>
 
@@ -13,12 +14,30 @@ namespace {
 
 static_assert(kEnumCount<notice_kind> == std::to_underlying(disruption_kind::compensation_due));
 
+struct kind_of_step {
+  step_kind step;
+  disruption_kind kind;
+};
+
+constexpr auto kKindsOfSteps = std::to_array<kind_of_step>({
+    {step_kind::refunded_by_staff, disruption_kind::refunded_by_staff},
+    {step_kind::refunded_by_passenger, disruption_kind::refunded_by_passenger},
+    {step_kind::changed_by_staff, disruption_kind::changed_by_staff},
+    {step_kind::changed_by_passenger, disruption_kind::changed_by_passenger},
+    {step_kind::cancelled, disruption_kind::cancelled},
+    {step_kind::paid_at_counter, disruption_kind::paid_at_counter},
+    {step_kind::fee_returned, disruption_kind::fee_returned},
+    {step_kind::compensated, disruption_kind::compensation_paid},
+});
+static_assert(covers_enum(kKindsOfSteps, &kind_of_step::step));
+
 struct party_ticket {
   held_ticket const* held = nullptr;
   ticket_route const* route = nullptr;
   bool is_gone = false;
   bool is_changed = false;
   bool is_compensated = false;
+  std::size_t index = 0;
 };
 
 std::vector<party_ticket> party_tickets(stored_order const& order,
@@ -30,7 +49,8 @@ std::vector<party_ticket> party_tickets(stored_order const& order,
                    .route = &order.routes.at(i),
                    .is_gone = (order.refunded >> i & 1U) != 0,
                    .is_changed = (order.changed >> i & 1U) != 0,
-                   .is_compensated = (listed_tickets(order.compensated) >> i & 1U) != 0});
+                   .is_compensated = (listed_tickets(order.compensated) >> i & 1U) != 0,
+                   .index = i});
   }
   return out;
 }
@@ -40,10 +60,13 @@ bool may_concern(disruption_kind kind, party_ticket const& ticket) {
   switch (kind) {
     case disruption_kind::moved:
     case disruption_kind::changed_by_staff:
+    case disruption_kind::changed_by_passenger:
       return ticket.is_changed;
     case disruption_kind::refunded:
     case disruption_kind::refunded_by_staff:
       return ticket.is_gone && !ticket.is_changed;
+    case disruption_kind::fee_returned:
+      return true;
     default:
       return !ticket.is_gone;
   }
@@ -97,19 +120,25 @@ std::vector<party_leg> waited_for_legs(stored_order const& order) {
   return out;
 }
 
-std::optional<std::vector<party_leg>> affected_legs(disruption_kind kind,
+std::optional<std::vector<party_leg>> affected_legs(disruption const& what,
                                                     stored_order const& order,
                                                     std::span<passenger_id const> only) {
   if (order.tickets.empty()) return waited_for_legs(order);
   auto tickets = party_tickets(order, only);
   auto const narrow = [&](auto const& test) {
-    auto const fits = std::bind_front(test, kind);
+    auto const fits = std::bind_front(test, what.kind);
     if (std::ranges::none_of(tickets, fits)) return false;
     std::erase_if(tickets, std::not_fn(fits));
     return true;
   };
-  if (!narrow(&may_concern) && !only.empty()) return std::nullopt;
-  narrow(&shows_sign_of);
+  if (what.tickets != 0) {
+    std::erase_if(tickets,
+                  [&](party_ticket const& each) { return (what.tickets >> each.index & 1U) == 0; });
+    if (tickets.empty()) return std::nullopt;
+  } else {
+    if (!narrow(&may_concern) && !only.empty()) return std::nullopt;
+    narrow(&shows_sign_of);
+  }
   auto out = std::vector<party_leg>{};
   for (auto const& each : tickets) add_party_leg(out, each);
   return out;
@@ -142,33 +171,79 @@ void add_current_state(disruption_report& report,
   }
 }
 
+// An exchange may take tickets of several orders, and its new order has all their passengers.
+std::vector<passenger_id> named_passengers(disruption const& what, stored_booking const& booking) {
+  auto const order =
+      std::ranges::find(booking.orders, what.other.value_or(what.order), &stored_order::order);
+  if (order == booking.orders.end()) return {};
+  return what.other ? passengers_of(*order) : passengers_of(*order, what.tickets);
+}
+
+minor_units paid_for_change(disruption const& what, stored_booking const& booking) {
+  auto sum = minor_units{};
+  for (auto const& each : booking.money) {
+    if (each.order == what.other && each.what == money_move::paid) sum += each.amount;
+  }
+  return sum;
+}
+
+// A change is news once it is complete, and not when it is paid for or given up.
+bool is_part_of_change(disruption_kind kind, stored_order const& order) {
+  return order.replaces &&
+         (kind == disruption_kind::cancelled || kind == disruption_kind::paid_at_counter);
+}
+
 }  // namespace
 
-disruption disruption_of(notice const& what) {
+std::vector<passenger_id> passengers_of(stored_order const& order, std::uint64_t tickets) {
+  auto out = std::vector<passenger_id>{};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const who = order.tickets[i].passenger;
+    if ((tickets >> i & 1U) != 0 && std::ranges::count(out, who) == 0) out.push_back(who);
+  }
+  return out;
+}
+
+disruption disruption_of(notice const& what, std::uint64_t tickets) {
   return {.source = fmt::format("notice {}", what.number),
           .kind = static_cast<disruption_kind>(what.kind),
           .at = what.at,
           .order = what.order,
           .amount = what.amount,
-          .delay = what.delay};
+          .delay = what.delay,
+          .tickets = tickets,
+          .other = what.other};
+}
+
+disruption disruption_of(booking_step const& what) {
+  return {.source = fmt::format("step {}", what.number),
+          .kind = enum_entry(kKindsOfSteps, what.kind).kind,
+          .at = what.at,
+          .order = what.order,
+          .amount = what.amount,
+          .staff = what.staff,
+          .tickets = what.tickets,
+          .other = what.other};
 }
 
 std::optional<disruption_report> report_disruption(disruption const& what,
                                                    stored_booking const& booking,
                                                    std::span<passenger_id const> only) {
   auto const order = std::ranges::find(booking.orders, what.order, &stored_order::order);
-  if (order == booking.orders.end()) return std::nullopt;
-  if (what.passenger && !only.empty() && std::ranges::count(only, *what.passenger) == 0) {
-    return std::nullopt;
-  }
-  auto affected = affected_legs(what.kind, *order, only);
+  if (order == booking.orders.end() || is_part_of_change(what.kind, *order)) return std::nullopt;
+  auto affected = affected_legs(what, *order, only);
   if (!affected) return std::nullopt;
   auto out = disruption_report{.event = what,
                                .money = order->money,
                                .affected = *std::move(affected),
                                .status = party_status::ended,
-                               .legs = {}};
-  if (!only.empty()) out.event.amount = out.event.paid = {};
+                               .legs = {},
+                               .passengers = named_passengers(what, booking),
+                               .paid = paid_for_change(what, booking)};
+  auto const is_outside = [&](passenger_id who) { return std::ranges::count(only, who) == 0; };
+  if (!only.empty() && (out.passengers.empty() || std::erase_if(out.passengers, is_outside) > 0)) {
+    out.event.amount = out.paid = {};
+  }
   for (auto const& each : booking.orders) add_current_state(out, each, only);
   return out;
 }

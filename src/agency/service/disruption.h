@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sales/read_model/booking_step.h"
 #include "sales/read_model/notice.h"
 #include "sales/read_model/order_store.h"
 
@@ -32,9 +33,14 @@ enum class disruption_kind : std::uint8_t {
   compensation_paid,
   changed_by_staff,
   name_corrected,
+  refunded_by_passenger,
+  changed_by_passenger,
+  cancelled,
+  paid_at_counter,
+  fee_returned,
 };
 
-// Something that happened to an order without its buyer's doing.
+// Something that happened to an order without its seller's doing.
 struct disruption {
   std::string source;  // the same whenever this event is seen again
   disruption_kind kind{};
@@ -42,12 +48,13 @@ struct disruption {
   order_id order;
   minor_units amount{};  // returned, or due
   seconds delay{};
-  minor_units paid{};  // for a change
-  account_id staff{};  // who did it, and needs no notice; 0 for what the notice log has
-  std::optional<passenger_id> passenger{};  // if it is about only one
+  account_id staff{};               // who did it, and needs no notice; 0 if unknown
+  std::uint64_t tickets = 0;        // of `order`, bit by bit; 0 if it names none
+  std::optional<order_id> other{};  // the new order of an exchange
 };
 
-disruption disruption_of(notice const&);
+disruption disruption_of(notice const&, std::uint64_t tickets);
+disruption disruption_of(booking_step const&);
 
 struct party_leg {
   ticket_route route;
@@ -62,12 +69,18 @@ struct disruption_report {
   std::vector<party_leg> affected;  // by departure
   party_status status{};            // now, as are the legs
   std::vector<party_leg> legs;
+  std::vector<passenger_id> passengers{};  // whose tickets the event names
+  minor_units paid{};                      // for a change
 };
 
-// For the passengers in `only`, or for all if it is empty. The amount of an event is that of the
-// booking, so a part of the party is given none. Nothing if the event did not concern them.
+// For the passengers in `only`, or for all if it is empty. A part of the party is given the amounts
+// only if the event names nobody else. Nothing if the event did not concern them.
 std::optional<disruption_report> report_disruption(disruption const&,
                                                    stored_booking const&,
                                                    std::span<passenger_id const> only);
+
+// In the order of their tickets.
+std::vector<passenger_id> passengers_of(stored_order const&,
+                                        std::uint64_t tickets = ~std::uint64_t{0});
 
 }  // namespace chepiao::agency

@@ -22,4 +22,8 @@ struct disruption_audience {
 // PNR, the reseller who sold it, if any. Reads databases, and throws when it cannot.
 std::vector<disruption_audience> audiences_of(api::agency_cloud&, order_id booking);
 
+// Puts the names of the passengers concerned before the texts, for a response. They are never
+// stored, and are left out once they are erased or the user is no longer in charge of the booking.
+bureau::disruption_row with_passenger_names(api::agency_cloud&, bureau::disruption_row);
+
 }  // namespace chepiao::agency

@@ -1,11 +1,14 @@
 #include "agency/service/disruption_feed.h"
 
 #include <algorithm>
+#include <array>
 #include <exception>
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -29,21 +32,24 @@ constexpr auto kFeedBatchMax = std::size_t{200};
 constexpr auto kFeedInterval = milliseconds{200};
 constexpr auto kFeedRetry = milliseconds{1'000};
 
-// Empty for what the notice log has, from which the host fills its queues.
-std::string direct_queue_reason(disruption const& what) {
-  switch (what.kind) {
-    case disruption_kind::compensation_due:
-      return "DELAY COMPENSATION DUE";
-    case disruption_kind::compensation_paid:
-      return "DELAY COMPENSATION PAID";
-    case disruption_kind::changed_by_staff:
-      return "CHANGED BY STAFF";
-    case disruption_kind::name_corrected:
-      return "NAME CORRECTED BY STAFF";
-    default:
-      return what.staff == account_id{} ? "" : "REFUNDED BY STAFF";
-  }
-}
+struct queue_reason {
+  disruption_kind kind;
+  std::string_view why;
+};
+
+// Of what is no notice. The host takes notices from the order store by itself.
+constexpr auto kQueueReasons = std::to_array<queue_reason>({
+    {disruption_kind::refunded_by_staff, "REFUNDED BY STAFF"},
+    {disruption_kind::compensation_due, "DELAY COMPENSATION DUE"},
+    {disruption_kind::compensation_paid, "DELAY COMPENSATION PAID"},
+    {disruption_kind::changed_by_staff, "CHANGED BY STAFF"},
+    {disruption_kind::name_corrected, "NAME CORRECTED BY STAFF"},
+    {disruption_kind::refunded_by_passenger, "REFUNDED BY PASSENGER"},
+    {disruption_kind::changed_by_passenger, "CHANGED BY PASSENGER"},
+    {disruption_kind::cancelled, "CANCELLED BEFORE TICKETING"},
+    {disruption_kind::paid_at_counter, "PAID AND TICKETED AT COUNTER"},
+    {disruption_kind::fee_returned, "FEE RETURNED BY STAFF"},
+});
 
 // Collects what some disruptions mean for agency users, and delivers it. The queues are filled
 // first: they take nothing twice, and a failure after that repeats the whole batch.
@@ -51,13 +57,22 @@ class disruption_batch {
  public:
   explicit disruption_batch(api::agency_cloud& service) : service_{service} {}
 
-  // A damaged record must not hold up everybody else's messages.
-  void add(disruption const& what) {
-    try {
-      collect(what);
-    } catch (corrupt_bytes const& e) {
-      report_failure("reading a disrupted booking", e);
+  void add(logged_notice const& each) {
+    if (auto const order = try_to_collect(disruption_of(each.what, each.tickets))) {
+      buyers_.insert(order->account);
     }
+  }
+
+  // One that is repeated must not come back to a queue from which it was taken.
+  void add(disruption const& what) {
+    auto const before = deliveries_.size();
+    auto const order = try_to_collect(what);
+    auto const reason = std::ranges::find(kQueueReasons, what.kind, &queue_reason::kind);
+    if (!order || reason == kQueueReasons.end()) return;
+    if (deliveries_.size() > before &&
+        service_.tasks.disruptions().has_delivered(deliveries_.back()))
+      return;
+    service_.host_sessions.queue_refund_news(order->booking, what.at, std::string{reason->why});
   }
 
   bool is_empty() const { return deliveries_.empty(); }
@@ -79,16 +94,28 @@ class disruption_batch {
   }
 
  private:
-  void collect(disruption const& what) {
-    auto const order = service_.with.orders.find(what.order);
-    if (!order) return;
+  // A damaged record must not hold up everybody else's messages.
+  std::optional<stored_order> try_to_collect(disruption const& what) {
+    try {
+      return collect(what);
+    } catch (corrupt_bytes const& e) {
+      report_failure("reading a disrupted booking", e);
+      return std::nullopt;
+    }
+  }
+
+  // Returns the order if the event concerns a PNR.
+  std::optional<stored_order> collect(disruption const& what) {
+    auto order = service_.with.orders.find(what.order);
+    if (!order) return std::nullopt;
     auto const audiences = audiences_of(service_, order->booking);
-    if (audiences.empty()) return;
-    if (audiences.front().sale.pnr) queue(what, *order);
+    if (audiences.empty()) return std::nullopt;
     auto const booking = service_.with.orders.find_booking(what.order).value();
+    auto concerns_pnr = false;
     for (auto const& each : audiences) {
       auto const report = report_disruption(what, booking, each.passengers);
       if (!report) continue;
+      concerns_pnr = each.sale.pnr.has_value();
       auto row = disruption_message(*report, each.sale);
       for (auto const user : each.users) {
         if (user == what.staff) continue;
@@ -96,14 +123,8 @@ class disruption_batch {
         deliveries_.push_back({what.source, row, callback_of(user)});
       }
     }
-  }
-
-  void queue(disruption const& what, stored_order const& order) {
-    if (auto const why = direct_queue_reason(what); why.empty()) {
-      buyers_.insert(order.account);
-    } else {
-      service_.host_sessions.queue_refund_news(order.booking, what.at, why);
-    }
+    if (!concerns_pnr) order.reset();
+    return order;
   }
 
   // A subscription rests while its key is disabled, and ends with the key.
@@ -121,14 +142,6 @@ class disruption_batch {
   std::vector<bureau::disruption_delivery> deliveries_;
   std::map<account_id, std::optional<bureau::disruption_subscription>> callbacks_;
 };
-
-disruption compensation_event(paid_compensation const& paid) {
-  return {.source = fmt::format("compensation {}", paid.number),
-          .kind = disruption_kind::compensation_paid,
-          .at = paid.at,
-          .order = paid.order,
-          .amount = paid.amount};
-}
 
 bool is_feed_behind(api::agency_cloud& service) {
   auto const end = notice_log{service.with.data_folder}.position_at(instant::max());
@@ -154,17 +167,19 @@ struct disruption_feed::impl {
   bell_thread worker{"agency-feed"};
 };
 
-// A stored position beyond the order store's end is from a journal that a restore has cut short.
+// A stored position beyond the order store's end is from a journal that a restore has cut short. A
+// store that was migrated later than the last leader's may lack the step that was reached.
 result<void> disruption_feed::impl::resume() {
   log.emplace(service.with.data_folder);
   auto const stored = service.tasks.disruptions().position();
   auto const end = log->position_at(instant::max());
-  if (stored && stored->notice <= end.notice && stored->compensation <= end.compensation) {
-    position = {stored->notice, stored->compensation};
+  if (stored && stored->notice <= end.notice &&
+      stored->step < first_step_of_row(service.with.orders.applied_seq() + 1)) {
+    position = {stored->notice, stored->step};
     return {};
   }
   auto const first = log->position_at(started_at);
-  TRY(disruption_batch{service}.deliver(bureau::feed_position{first.notice, first.compensation}));
+  TRY(disruption_batch{service}.deliver(bureau::feed_position{first.notice, first.step}));
   position = first;
   return {};
 }
@@ -174,20 +189,24 @@ result<bool> disruption_feed::impl::deliver_next() {
   if (!position) TRY(resume());
   auto next = position.value();
   auto batch = disruption_batch{service};
-  auto const notices = log.value().notices_after(next.notice, kFeedBatchMax);
-  for (auto const& each : notices) {
-    batch.add(disruption_of(each));
-    next.notice = each.number;
-  }
-  // A payment comes after the delay that it is for.
-  if (notices.size() < kFeedBatchMax) {
-    for (auto const& each : log.value().compensations_after(next.compensation, kFeedBatchMax)) {
-      batch.add(compensation_event(each));
-      next.compensation = each.number;
+  // Steps are read first, so that none overtakes a notice that the store gets in between.
+  auto const all_steps = log.value().steps_after(next.step, kFeedBatchMax);
+  auto const all_notices = log.value().notices_after(next.notice, kFeedBatchMax);
+  auto steps = std::span{all_steps};
+  auto notices = std::span{all_notices};
+  for (auto n = std::size_t{0}; n < kFeedBatchMax && !(steps.empty() && notices.empty()); ++n) {
+    if (steps.empty() || (!notices.empty() && notices.front().what.at <= steps.front().at)) {
+      batch.add(notices.front());
+      next.notice = notices.front().what.number;
+      notices = notices.subspan(1);
+    } else {
+      batch.add(disruption_of(steps.front()));
+      next.step = steps.front().number;
+      steps = steps.subspan(1);
     }
   }
   if (next == position) return false;
-  TRY(batch.deliver(bureau::feed_position{next.notice, next.compensation}));
+  TRY(batch.deliver(bureau::feed_position{next.notice, next.step}));
   position = next;
   return true;
 }
@@ -237,11 +256,11 @@ result<void> announce_disruption(api::agency_cloud& service, disruption const& w
 result<void> announce_compensation(api::agency_cloud& service, due_compensation const& what) {
   try {
     auto batch = disruption_batch{service};
-    batch.add({.source = fmt::format("earned {}", std::to_underlying(what.earned)),
-               .kind = disruption_kind::compensation_due,
-               .at = what.arrived,
-               .order = what.order,
-               .amount = what.due});
+    batch.add(disruption{.source = fmt::format("earned {}", std::to_underlying(what.earned)),
+                         .kind = disruption_kind::compensation_due,
+                         .at = what.arrived,
+                         .order = what.order,
+                         .amount = what.due});
     // It must not overtake the notice of its delay, which would then be the last message.
     if (!batch.is_empty() && is_feed_behind(service)) return refuse(refusal_code::overloaded);
     return batch.deliver(std::nullopt);

@@ -14,10 +14,10 @@ struct agency_cloud;
 
 namespace chepiao::agency {
 
-// Background worker that takes disruptions from the order store to the host's queues, and to the
-// inboxes and callbacks of those in charge. Each database stores how far it is with what it gets,
-// so nothing is lost or repeated by a restart or a change of leader. It begins with what happens
-// after its first start.
+// Background worker that takes the order store's notices and booking steps to the host's queues,
+// and to the inboxes and callbacks of those in charge. Each database stores how far it is with what
+// it gets, so nothing is lost or repeated by a restart or a change of leader. It begins with what
+// happens after its first start.
 class disruption_feed {
  public:
   explicit disruption_feed(api::agency_cloud&);

@@ -52,6 +52,14 @@ constexpr auto kDisruptionWords = std::to_array<disruption_words>({
     {disruption_kind::changed_by_staff, "changed_by_staff", "已由工作人员改签", "changed by staff"},
     {disruption_kind::name_corrected, "name_corrected", "旅客姓名已由工作人员更正",
      "a passenger's name corrected by staff"},
+    {disruption_kind::refunded_by_passenger, "refunded_by_passenger", "旅客已自行退票",
+     "refunded by the passenger"},
+    {disruption_kind::changed_by_passenger, "changed_by_passenger", "旅客已自行改签",
+     "changed by the passenger"},
+    {disruption_kind::cancelled, "cancelled", "出票前已被取消", "cancelled before ticketing"},
+    {disruption_kind::paid_at_counter, "paid_at_counter", "已在窗口付款出票",
+     "paid and ticketed at the counter"},
+    {disruption_kind::fee_returned, "fee_returned", "手续费已退还", "fee returned"},
 });
 static_assert(covers_enum(kDisruptionWords, &disruption_words::kind));
 
@@ -84,7 +92,17 @@ std::string time_in_leg(leg_facts const& leg, leg_end const& end, seconds shift 
 }
 
 bool is_exchange(disruption_kind kind) {
-  return kind == disruption_kind::moved || kind == disruption_kind::changed_by_staff;
+  return kind == disruption_kind::moved || kind == disruption_kind::changed_by_staff ||
+         kind == disruption_kind::changed_by_passenger;
+}
+
+// Numbers stand for the names, which could not be erased from a stored message.
+std::vector<std::size_t> passenger_numbers(disruption_report const& report, sale_name const& sale) {
+  auto out = std::vector<std::size_t>{};
+  for (auto i = std::size_t{0}; i < sale.passengers.size(); ++i) {
+    if (std::ranges::count(report.passengers, sale.passengers[i]) > 0) out.push_back(i + 1);
+  }
+  return out;
 }
 
 // The most by which a retiming or an exchange has brought a departure forward.
@@ -127,12 +145,19 @@ class disruption_writer {
                local_list(trains, speaks_), what);
   }
 
-  std::string text() const {
+  std::string text(std::vector<std::size_t> const& passengers) const {
     auto lines = std::vector<std::string>{};
+    if (!passengers.empty()) {
+      lines.push_back(say("涉及原订单的第 {} 位旅客。",
+                          passengers.size() == 1
+                              ? "This concerns passenger {} of the original booking."
+                              : "This concerns passengers {} of the original booking.",
+                          fmt::to_string(fmt::join(passengers, say("、", ", ")))));
+    }
     if (report_.event.amount > minor_units{}) lines.push_back(amount_line());
-    if (report_.event.paid > minor_units{}) {
+    if (report_.paid > minor_units{}) {
       lines.push_back(say("改签已补款 {}。", "{} was paid for the change.",
-                          local_money(report_.event.paid, report_.money, speaks_)));
+                          local_money(report_.paid, report_.money, speaks_)));
     }
     for (auto const& leg : report_.affected) {
       if (is_exchange(report_.event.kind) && has_route(leg)) {
@@ -271,8 +296,12 @@ boost::json::object disruption_details(disruption_report const& report, sale_nam
                                  {"bookingStatus", enum_entry(kPartyStatusNames, report.status)},
                                  {"legs", leg_details(report.legs)},
                                  {"feeFree", is_fee_free(report)}};
+  out["bookingId"] = to_text(sale.booking);
   if (sale.pnr) out["pnr"] = sale.pnr->text();
   if (sale.office) out["officeNo"] = sale.office->text();
+  if (auto const numbers = passenger_numbers(report, sale); !numbers.empty()) {
+    out["passengers"] = boost::json::array(numbers.begin(), numbers.end());
+  }
   if (event.kind == disruption_kind::delayed) {
     out["delayMinutes"] = std::chrono::ceil<std::chrono::minutes>(event.delay).count();
   }
@@ -280,8 +309,8 @@ boost::json::object disruption_details(disruption_report const& report, sale_nam
     out["earlierMinutes"] = std::chrono::ceil<std::chrono::minutes>(by).count();
   }
   if (event.amount > minor_units{}) out["amount"] = amount_text(event.amount, report.money);
-  if (event.paid > minor_units{}) out["paid"] = amount_text(event.paid, report.money);
-  if (event.amount + event.paid > minor_units{}) out["currency"] = report.money.text();
+  if (report.paid > minor_units{}) out["paid"] = amount_text(report.paid, report.money);
+  if (event.amount + report.paid > minor_units{}) out["currency"] = report.money.text();
   return out;
 }
 
@@ -293,14 +322,15 @@ bureau::disruption_row disruption_message(disruption_report const& report, sale_
       is_pnr ? std::string{sale.pnr->text()} : to_text(reference_of(sale.booking));
   auto const chinese = disruption_writer{report, language::zh};
   auto const english = disruption_writer{report, language::en};
+  auto const passengers = passenger_numbers(report, sale);
   return {.reference = reference,
           .is_pnr = is_pnr,
           .at = report.event.at,
           .details = boost::json::serialize(disruption_details(report, sale)),
           .title_zh = chinese.title(reference, is_pnr),
-          .text_zh = chinese.text(),
+          .text_zh = chinese.text(passengers),
           .title_en = english.title(reference, is_pnr),
-          .text_en = english.text()};
+          .text_en = english.text(passengers)};
 }
 
 boost::json::object disruption_body(bureau::disruption_row const& row) {

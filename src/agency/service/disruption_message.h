@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include <boost/json/object.hpp>
 
@@ -17,6 +18,7 @@ struct sale_name {
   order_id booking;
   std::optional<locator> pnr{};
   std::optional<office_no> office{};
+  std::vector<passenger_id> passengers{};  // of the first order; RT would renumber them
 };
 
 // All but its id and user.

@@ -31,15 +31,17 @@ disruption_row disruption_in(sql::statement const& row) {
   return out;
 }
 
+bool is_delivered(sql::connection& db, disruption_delivery const& what) {
+  auto known =
+      db.prepare("SELECT 1 FROM disruptions WHERE user = ? AND reference = ? AND source = ?");
+  return fill(known, what.row.user, what.row.reference, what.source).step();
+}
+
 // Nothing if it was delivered before.
 std::optional<std::uint64_t> insert_disruption(sql::connection& db,
                                                disruption_delivery const& what) {
+  if (is_delivered(db, what)) return std::nullopt;
   auto const& row = what.row;
-  {
-    auto known =
-        db.prepare("SELECT 1 FROM disruptions WHERE user = ? AND reference = ? AND source = ?");
-    if (fill(known, row.user, row.reference, what.source).step()) return std::nullopt;
-  }
   auto insert = db.prepare(
       "INSERT INTO disruptions (user, reference, is_pnr, source, at, details, title_zh, text_zh, "
       "title_en, text_en) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING id");
@@ -75,7 +77,7 @@ void store_deliveries(sql::connection& db,
 void store_feed_position(sql::connection& db, feed_position const& reached) {
   constexpr auto kSetMark = "INSERT OR REPLACE INTO marks (name, value) VALUES (?, ?)";
   run_once(db, kSetMark, "feed_notice", reached.notice);
-  run_once(db, kSetMark, "feed_compensation", reached.compensation);
+  run_once(db, kSetMark, "feed_step", reached.step);
 }
 
 // Returns how many.
@@ -114,8 +116,8 @@ void disruption_store::deliver(std::vector<disruption_delivery> all,
 std::optional<feed_position> disruption_store::position() const {
   return room_.with([](auto& db) -> std::optional<feed_position> {
     auto row = db.prepare(
-        "SELECT value, (SELECT value FROM marks WHERE name = 'feed_compensation') "
-        "FROM marks WHERE name = 'feed_notice'");
+        "SELECT notice.value, step.value FROM marks notice, marks step "
+        "WHERE notice.name = 'feed_notice' AND step.name = 'feed_step'");
     if (!row.step()) return std::nullopt;
     return feed_position{row.integer(0), row.integer(1)};
   });
@@ -135,6 +137,10 @@ page<disruption_row> disruption_store::list(account_id user,
 
 std::optional<disruption_row> disruption_store::find(std::uint64_t id) const {
   return room_.with([&](auto& db) { return find_disruption(db, id); });
+}
+
+bool disruption_store::has_delivered(disruption_delivery const& what) const {
+  return room_.with([&](auto& db) { return is_delivered(db, what); });
 }
 
 std::optional<disruption_subscription> disruption_store::subscription_of(account_id user) const {

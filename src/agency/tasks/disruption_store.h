@@ -31,7 +31,7 @@ struct disruption_delivery {
 // How far the disruption feed has read the order store.
 struct feed_position {
   std::int64_t notice = 0;
-  std::int64_t compensation = 0;
+  std::int64_t step = 0;
 };
 
 // Repository of the disruptions that users were told of, and of their callback subscriptions. Any
@@ -51,6 +51,7 @@ class disruption_store {
   // An empty reference matches all.
   page<disruption_row> list(account_id, std::string const& reference, page_place) const;
   std::optional<disruption_row> find(std::uint64_t id) const;
+  bool has_delivered(disruption_delivery const&) const;
 
   std::optional<disruption_subscription> subscription_of(account_id) const;
   void subscribe(account_id, std::optional<disruption_subscription>, told<void>);

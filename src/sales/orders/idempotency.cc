@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "platform/crypto/hash.h"
+#include "sales/event/command_channel.h"
+#include "sales/orders/order_service.h"
 
 namespace chepiao::sales {
 namespace {
@@ -42,7 +44,7 @@ command_identity identify(order_source source, account_id account, request_key c
   fmt::format_to(digits.data(), "{:016x}", std::to_underlying(account));
   auto const id = content_digest({key_prefix(source), key.action, key.action.empty() ? "" : " ",
                                   std::string_view{digits.data(), digits.size()}, " ", key.name});
-  return {.id = {id}, .digest = key.content.value_or(id)};
+  return {.id = {id}, .digest = with_channel(key.content.value_or(id), channel_of(source))};
 }
 
 }  // namespace chepiao::sales

@@ -18,16 +18,17 @@ notice_log::position notice_log::position_at(instant at) {
     return fill(row, at).step() ? row.integer(0) : std::int64_t{0};
   };
   return {last_of("SELECT notice_no FROM notices WHERE at < ? ORDER BY notice_no DESC LIMIT 1"),
-          last_of("SELECT number FROM compensations WHERE at < ? ORDER BY number DESC LIMIT 1")};
+          last_of("SELECT number FROM steps WHERE at < ? ORDER BY number DESC LIMIT 1")};
 }
 
-std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t limit) {
+std::vector<logged_notice> notice_log::notices_after(std::int64_t number, std::size_t limit) {
   auto row = db_.prepare(
-      "SELECT notice_no, account, at, kind, amount, fee_free, delay_s, order_id, other, currency"
-      " FROM notices WHERE notice_no > ? ORDER BY notice_no LIMIT ?");
-  auto out = std::vector<notice>{};
+      "SELECT notice_no, account, at, kind, amount, fee_free, delay_s, order_id, other, currency,"
+      " tickets FROM notices WHERE notice_no > ? ORDER BY notice_no LIMIT ?");
+  auto out = std::vector<logged_notice>{};
   for (fill(row, number, limit); row.step();) {
-    auto& one = out.emplace_back();
+    auto& [one, tickets] = out.emplace_back();
+    tickets = sql::value_at<std::uint64_t>(row, 10);
     read_row(row, one.number, one.account, one.at, one.kind, one.amount, one.fee_free);
     one.delay = seconds{row.integer(6)};
     one.order = order_of(row.blob(7));
@@ -37,16 +38,16 @@ std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t l
   return out;
 }
 
-std::vector<paid_compensation> notice_log::compensations_after(std::int64_t number,
-                                                               std::size_t limit) {
+std::vector<booking_step> notice_log::steps_after(std::int64_t number, std::size_t limit) {
   auto row = db_.prepare(
-      "SELECT number, at, amount, order_id FROM compensations"
+      "SELECT number, at, kind, tickets, amount, staff, order_id, other FROM steps"
       " WHERE number > ? ORDER BY number LIMIT ?");
-  auto out = std::vector<paid_compensation>{};
+  auto out = std::vector<booking_step>{};
   for (fill(row, number, limit); row.step();) {
     auto& one = out.emplace_back();
-    read_row(row, one.number, one.at, one.amount);
-    one.order = order_of(row.blob(3));
+    read_row(row, one.number, one.at, one.kind, one.tickets, one.amount, one.staff);
+    one.order = order_of(row.blob(6));
+    if (!row.is_null(7)) one.other = order_of(row.blob(7));
   }
   return out;
 }

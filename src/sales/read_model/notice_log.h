@@ -6,26 +6,24 @@
 #include <vector>
 
 #include "platform/db/sql.h"
+#include "sales/read_model/booking_step.h"
 #include "sales/read_model/notice.h"
 
 namespace chepiao {
 
-// A payment for a late journey.
-struct paid_compensation {
-  std::int64_t number = 0;
-  instant at{};
-  order_id order;
-  minor_units amount{};
+struct logged_notice {
+  notice what;
+  std::uint64_t tickets = 0;  // of a refund or a move, bit by bit
 };
 
-// Forward reader of all accounts' notices and compensation payments in the order store. Their
+// Forward reader of all accounts' notices and booking steps in the order store. Their
 // numbers follow from the journal, so a position also holds on another node and after a rebuild.
 // One thread at a time. Throws sql::error.
 class notice_log {
  public:
   struct position {
     std::int64_t notice = 0;
-    std::int64_t compensation = 0;
+    std::int64_t step = 0;
     friend bool operator==(position const&, position const&) = default;
   };
 
@@ -34,8 +32,8 @@ class notice_log {
   // The last of each that came before this time.
   position position_at(instant);
   // Oldest first.
-  std::vector<notice> notices_after(std::int64_t number, std::size_t limit);
-  std::vector<paid_compensation> compensations_after(std::int64_t number, std::size_t limit);
+  std::vector<logged_notice> notices_after(std::int64_t number, std::size_t limit);
+  std::vector<booking_step> steps_after(std::int64_t number, std::size_t limit);
 
  private:
   sql::connection db_;

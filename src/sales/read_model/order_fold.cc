@@ -12,6 +12,7 @@
 #include "sales/event/tender_names.h"
 #include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
+#include "sales/read_model/step_fold.h"
 
 namespace chepiao {
 namespace {
@@ -53,16 +54,6 @@ minor_units price_of_tickets(order_record const& order, std::uint64_t tickets) {
   auto sum = minor_units{};
   for (auto const index : ticket_indices(tickets)) {
     sum += order.tickets.at(index).held.price;
-  }
-  return sum;
-}
-
-minor_units discounts_returned_next(std::span<event const> events) {
-  auto sum = minor_units{};
-  for (auto const& each : events) {
-    auto const* const returned = std::get_if<discount_returned>(&each);
-    if (returned == nullptr) break;
-    sum += returned->amount;
   }
   return sum;
 }
@@ -123,9 +114,7 @@ order_fold::order_fold(sql::connection& db)
       routes_{db},
       insert_notice_{
           db.prepare("INSERT INTO notices (account, at, kind, order_id, other, amount, currency,"
-                     " delay_s, fee_free) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")},
-      insert_compensation_{
-          db.prepare("INSERT INTO compensations (at, order_id, amount) VALUES (?, ?, ?)")},
+                     " delay_s, fee_free, tickets) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       insert_closed_day_{db.prepare("INSERT INTO closed_days VALUES (?, ?)")},
       insert_recall_{db.prepare("INSERT INTO recalls VALUES (?, ?, ?)")},
       set_applied_{db.prepare("UPDATE applied SET seq = ?")},
@@ -352,7 +341,8 @@ void order_fold::on(instant at, tickets_refunded const& e) {
     notify(order,
            {.at = at,
             .kind = e.cause == refund_cause::waived ? notice_kind::waived : notice_kind::refunded,
-            .amount = e.amount + discounts_returned_next(later_events_)});
+            .amount = e.amount + discounts_returned_next(later_events_),
+            .tickets = ticket_mask(e.tickets)});
   }
 }
 
@@ -371,7 +361,6 @@ void order_fold::on(instant at, tickets_compensated const& e) {
                                      .voucher = e.voucher,
                                      .refunded_to = e.refunded_to};
   add_amounts_to(add_refund(at, back, {}).compensated, e.tickets);
-  fill(insert_compensation_, at, key_of(e.order), e.amount()).run();
 }
 
 // One notice an order; whoever is left without a place hears what becomes of that later.
@@ -417,8 +406,11 @@ void order_fold::on(instant at, tickets_changed const& e) {
   }
   add_refund_shares(funded, at, e.returned, recorded);
   if (e.cause == refund_cause::disruption) {
-    notify(known(change.order),
-           {.at = at, .kind = notice_kind::moved, .other = e.order, .amount = e.returned});
+    notify(known(change.order), {.at = at,
+                                 .kind = notice_kind::moved,
+                                 .other = e.order,
+                                 .amount = e.returned,
+                                 .tickets = ticket_mask(change.tickets)});
   }
 }
 
@@ -545,7 +537,7 @@ minor_units order_fold::give_up(order_record& order,
 void order_fold::notify(order_record const& order, notice_details const& n) {
   auto const other = n.other ? std::optional{key_of(*n.other)} : std::nullopt;
   fill(insert_notice_, order.account, n.at, n.kind, key_of(order.id), other, n.amount, order.money,
-       n.delay.count(), n.fee_free)
+       n.delay.count(), n.fee_free, n.tickets)
       .run();
 }
 

@@ -109,6 +109,7 @@ class order_fold {
     minor_units amount{};
     seconds delay{};
     bool fee_free = false;
+    std::uint64_t tickets = 0;  // those that were refunded or moved
   };
 
   // Valid until another order is looked up or added.
@@ -128,7 +129,6 @@ class order_fold {
   provider_fold provider_;
   route_fold routes_;
   sql::statement insert_notice_;
-  sql::statement insert_compensation_;
   sql::statement insert_closed_day_;
   sql::statement insert_recall_;
   sql::statement set_applied_;

@@ -224,6 +224,28 @@ CREATE TABLE compensations (
 ) STRICT;
 )sql";
 
+// `open_changes` has those that are not paid yet, and that no agency asked for.
+constexpr auto kSteps = R"sql(
+DROP TABLE compensations;
+CREATE TABLE steps (
+  number        INTEGER PRIMARY KEY,
+  at            INTEGER NOT NULL,
+  kind          INTEGER NOT NULL,
+  order_id      BLOB    NOT NULL,
+  other         BLOB,
+  tickets       INTEGER NOT NULL,
+  amount        INTEGER NOT NULL,
+  staff         INTEGER NOT NULL
+) STRICT;
+CREATE TABLE open_changes (
+  id            BLOB    PRIMARY KEY,
+  kind          INTEGER NOT NULL,
+  old_order     BLOB    NOT NULL,
+  tickets       INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+ALTER TABLE notices ADD tickets INTEGER NOT NULL DEFAULT 0;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
@@ -238,7 +260,8 @@ std::vector<migration> order_migrations() {
           {11, kFundingInOrders},
           {12, kRecalls},
           {13, kDelaysInOrders},
-          {14, kCompensations}};
+          {14, kCompensations},
+          {15, kSteps}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

@@ -11,6 +11,7 @@
 #include "sales/read_model/order_fold.h"
 #include "sales/read_model/order_reader.h"
 #include "sales/read_model/pack_old_orders.h"
+#include "sales/read_model/step_fold.h"
 
 namespace chepiao {
 namespace {
@@ -35,11 +36,13 @@ struct order_store::impl {
   explicit impl(std::filesystem::path const& database)
       : writer{open_store_file(database)},
         fold{writer},
+        steps{writer},
         applied{fold.applied_seq()},
         readers{kReaders, [&] { return std::make_unique<order_reader>(database); }} {}
 
   sql::connection writer;
   order_fold fold;
+  step_fold steps;
   std::atomic<std::uint64_t> applied;
   reader_pool<order_reader> readers;
 };
@@ -70,6 +73,7 @@ void order_store::apply(std::span<batch const> batches) {
     for (auto const& r : *b.records) {
       impl_->fold.fold(r);
     }
+    impl_->steps.fold(b.seq, *b.records);
     applied = b.seq;
   }
   impl_->fold.write();

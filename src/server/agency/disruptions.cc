@@ -6,6 +6,7 @@
 
 #include "agency/service/callback_address.h"
 #include "agency/service/cloud.h"
+#include "agency/service/disruption_audience.h"
 #include "agency/service/disruption_message.h"
 #include "agency/tasks/disruption_store.h"
 #include "contract/agency_disruptions.h"
@@ -20,7 +21,8 @@ namespace chepiao::api::agencies {
 namespace {
 
 contract::AgencyDisruption disruption_json(request_context const& c,
-                                           bureau::disruption_row const& row) {
+                                           bureau::disruption_row const& stored) {
+  auto const row = agency::with_passenger_names(*c.agencies, stored);
   return {.disruption_id = std::to_string(row.id),
           .reference = row.reference,
           .pnr = row.is_pnr ? optional_text{row.reference} : optional_text{},

@@ -8,8 +8,11 @@
 
 #include "agency/service/alert_audience.h"
 #include "agency/service/cloud.h"
+#include "agency/service/disruption_audience.h"
 #include "agency/service/notice_text.h"
+#include "agency/service/numbers.h"
 #include "agency/tasks/alert_batch.h"
+#include "agency/tasks/disruption_store.h"
 #include "agency/tasks/notice_preferences.h"
 #include "contract/agency_activity.h"
 #include "identity/accounts/account_desk.h"
@@ -32,6 +35,18 @@ constexpr auto kNoticeKindNames = std::to_array<std::string_view>(
      "alert_terminal_offline", "alert_task_failed", "alert_task_uncertain", "alert_task_done",
      "alert_low_balance", "alert_application", "disruption"});
 
+// Emails use the same text without the names, which must not reach their outbox.
+void add_passenger_names(request_context const& c,
+                         bureau::notice const& what,
+                         agency::notice_text& words) {
+  auto const id = cloud::number_in(what.subject);
+  auto row = id ? c.agencies->tasks.disruptions().find(*id) : std::nullopt;
+  if (!row) return;
+  auto named = agency::with_passenger_names(*c.agencies, *std::move(row));
+  words.text_zh = std::move(named.text_zh);
+  words.text_en = std::move(named.text_en);
+}
+
 result<contract::AgencyNotices> list_inbox(request_context const& c,
                                            contract::ListTaskNoticesQuery const& query) {
   auto const place = TRY(page_at(query.before, query.limit));
@@ -40,9 +55,10 @@ result<contract::AgencyNotices> list_inbox(request_context const& c,
   auto out = contract::AgencyNotices{
       .notices = {}, .next = cursor_json(found.next), .unread = notices.unread(c.caller)};
   for (auto const& each : found.rows) {
-    auto const words = agency::describe_notice(*c.agencies, each);
+    auto words = agency::describe_notice(*c.agencies, each);
     if (!words) continue;
     auto const is_disruption = each.kind == bureau::notice_kind::disruption;
+    if (is_disruption) add_passenger_names(c, each, *words);
     auto const& subject = is_disruption ? words->reference : each.subject;
     out.notices.push_back({.notice_id = std::to_string(each.id),
                            .kind = enum_entry(kNoticeKindNames, each.kind),

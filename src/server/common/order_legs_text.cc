@@ -63,6 +63,15 @@ std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t 
   return out;
 }
 
+// A compensated ticket can be neither refunded nor changed.
+bool has_uncompensated_ticket(order_view const& order, std::size_t leg) {
+  auto const closed = order.refunded | listed_tickets(order.compensated);
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if (order.tickets[i].leg == leg && (closed >> i & 1U) == 0) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void append_order_leg_fields(std::string& out,
@@ -119,11 +128,13 @@ void append_order_legs(std::string& out, wire_names const& names, order_view con
     }
     out += out.back() == '[' ? "{" : ",{";
     auto const departure = order.tickets[ends->first].departure;
-    if (ends->first == ends->last) {
-      append_order_leg_fields(out, names, leg, departure, order.routes[ends->first]);
+    auto const& first = order.routes[ends->first];
+    if (ends->first == ends->last && order.compensated.empty()) {
+      append_order_leg_fields(out, names, leg, departure, first);
     } else {
-      append_order_leg_fields(out, names, leg, departure,
-                              joined_route(order.routes[ends->first], order.routes[ends->last]));
+      auto route = joined_route(first, order.routes[ends->last]);
+      route.fee_free = route.fee_free && has_uncompensated_ticket(order, leg);
+      append_order_leg_fields(out, names, leg, departure, route);
     }
     out += '}';
   }

@@ -76,6 +76,25 @@ TEST_F(disrupted_party, that_was_split_hears_only_of_its_own_tickets) {
   EXPECT_THAT(message(refund).value().text_en, HasSubstr("200.00"));
 }
 
+TEST_F(disrupted_party, hears_whose_ticket_was_refunded_on_which_train) {
+  sale_.passengers = {passenger_id{1}, passenger_id{2}};
+  order_.refunded = 0b1001;  // the first passenger's is from an earlier refund
+  auto refund = event_of(disruption_kind::refunded_by_staff, 20'000);
+  refund.tickets = 0b1000;
+  auto const told = message(refund).value();
+  EXPECT_EQ(told.title_en, "PNR HX4R2T, G5 on 2026-11-25: refunded by staff");
+  EXPECT_THAT(told.text_en,
+              testing::StartsWith("This concerns passenger 2 of the original booking.\n"));
+  EXPECT_THAT(told.text_zh, testing::StartsWith("涉及原订单的第 2 位旅客。\n"));
+  EXPECT_THAT(told.details, HasSubstr(R"("passengers":[2])"));
+
+  // After a split, only the PNR of that passenger hears, and it is given the amount.
+  EXPECT_FALSE(message(refund, std::array{passenger_id{1}}));
+  auto const alone = message(refund, std::array{passenger_id{2}}).value();
+  EXPECT_THAT(alone.details, HasSubstr(R"("passengers":[2])"));
+  EXPECT_THAT(alone.text_en, HasSubstr("200.00"));
+}
+
 TEST_F(disrupted_party, hears_what_holds_now_of_an_event_that_was_overtaken) {
   order_.refunded = 0b1111;
   order_.status = order_status::refunded;

@@ -1,9 +1,12 @@
 #include "sales/orders/idempotency.h"
 
+#include <utility>
+
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
+#include "sales/event/command_channel.h"
 
 // Journals of release 0.1.0 hold these hashes. Each is the first half of the SHA-256 of the text
 // in the comment above it.
@@ -26,6 +29,17 @@ TEST(idempotency, of_the_host_has_a_prefix) {
   auto const made = identify(order_source::host, kAccount, {.name = "EOT #k1"});
   // "host 00000000000000ab EOT #k1"
   EXPECT_EQ(to_hex(made.id.value), "55707e9ec307d31c9f20a6d23c3e710b");
+}
+
+TEST(idempotency, names_the_channel_and_keeps_the_half_that_the_engine_compares) {
+  auto const content = content_digest({"POST", " ", "/api/v1/orders", "\n", "body"});
+  for (auto const& [source, channel] : {std::pair{order_source::api, sales_channel::web},
+                                        std::pair{order_source::counter, sales_channel::counter},
+                                        std::pair{order_source::host, sales_channel::agency}}) {
+    auto const made = identify(source, kAccount, {.name = "k1", .content = content});
+    EXPECT_EQ(to_hex(made.digest).substr(0, 16), "960ce659bf6f1bcf");
+    EXPECT_EQ(command_channel({.identity = made, .result = {}, .events = {}}), channel);
+  }
 }
 
 TEST(idempotency, without_content_uses_the_key_as_digest) {

@@ -41,8 +41,8 @@ class stored_bookings : public testing::Test {
     auto db = sql::connection{folder.path() / "store.db"};
     db.execute(
         "DROP TABLE booking_links; DROP TABLE archived_payments; DROP TABLE recalls;"
-        " DROP TABLE compensations; ALTER TABLE applied DROP archive_number; PRAGMA user_version = "
-        "8");
+        " DROP TABLE steps; DROP TABLE open_changes; ALTER TABLE notices DROP tickets;"
+        " ALTER TABLE applied DROP archive_number; PRAGMA user_version = 8");
     return db;
   }
   void reopen() {

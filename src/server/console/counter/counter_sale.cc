@@ -17,7 +17,6 @@
 #include "sales/command/counter_refusals.h"
 #include "server/common/caller.h"
 #include "server/common/payment_id.h"
-#include "server/console/counter/agency_notices.h"
 #include "server/console/counter/staff_order.h"
 
 namespace chepiao::api::console {
@@ -77,7 +76,6 @@ result<reply> take_counter_payment(request_context const& c,
   auto decided = TRY(submit_as_staff(c, std::move(payment), meaning));
   // A gift card's seller may hand over its code, and a free sale has no payment to name its seller.
   if (order.card || order.due == minor_units{}) record_clerk(c, decided);
-  announce_staff_change(c, decided.order);
   return decided;
 }
 

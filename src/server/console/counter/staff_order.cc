@@ -8,11 +8,10 @@
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_notes/staff_commands.h"
 #include "back_office/reporting/reporting_store.h"
-#include "identity/accounts/reseller_role.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "server/common/caller.h"
-#include "server/console/counter/agency_notices.h"
+#include "server/console/counter/reseller_cash.h"
 #include "server/console/staff_access.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/order_access.h"
@@ -69,8 +68,8 @@ minor_units unreturnable_fees(request_context const& c, found_booking const& boo
 }
 
 sales::order_service counter_orders(request_context const& c) {
-  auto const is_agency = is_reseller(*c.accounts.access().book(), c.caller, c.time.now());
-  return {c.sales, is_agency ? sales::order_source::host : sales::order_source::counter};
+  return {c.sales,
+          is_reseller_calling(c) ? sales::order_source::host : sales::order_source::counter};
 }
 
 void record_clerk(request_context const& c, reply const& decided) {
@@ -103,8 +102,6 @@ result<reply> submit_for_owner(request_context const& c,
   auto clerk = std::string{};
   append_hex(clerk, std::to_underlying(c.caller));
   key.action = clerk;
-  auto const is_refund = std::holds_alternative<refund_tickets>(command);
-  auto const asked_at = c.time.now();
   auto refunded = ticket_set{};
   if (auto const* const refund = std::get_if<refund_tickets>(&command)) {
     add_to(refunded, refund->booking_tickets);
@@ -116,11 +113,6 @@ result<reply> submit_for_owner(request_context const& c,
     if (!decided.replayed && each.order != decided.order.order) {
       record_staff_command(c.records, each.order, decided.seq, c.caller);
     }
-  }
-  if (is_refund) {
-    announce_staff_refund(c, decided, asked_at);
-  } else {
-    announce_staff_change(c, decided.order);
   }
   return decided;
 }

@@ -2,13 +2,17 @@
 #include <cstdint>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "agency/service/announce.h"
+#include "agency/service/disruption_audience.h"
 #include "back_office/order_notes/correction_log.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/name_corrections.h"
-#include "server/console/counter/agency_notices.h"
+#include "sales/read_model/stored_copies.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
 #include "server/console/staff_access.h"
@@ -19,6 +23,26 @@
 
 namespace chepiao::api::console {
 namespace {
+
+// The journal knows no names, so the request delivers this notice before it is answered. After a
+// failure or a crash, repeating the request delivers it, once: each correction has its own id.
+result<void> announce_correction(request_context const& c,
+                                 order_view const& order,
+                                 passenger_id passenger,
+                                 order_correction const& made) {
+  auto const correction = c.accounts.corrections().shown(passenger, order.booking());
+  if (correction == passenger || c.agencies == nullptr) return {};
+  if (agency::audiences_of(*c.agencies, order.booking()).empty()) return {};
+  if (!stored_copies{c.sales, c.projection, c.orders}.catch_up())
+    return refuse(refusal_code::overloaded);
+  return agency::announce_disruption(
+      *c.agencies, {.source = fmt::format("name {}", std::to_underlying(correction)),
+                    .kind = agency::disruption_kind::name_corrected,
+                    .at = made.at,
+                    .order = order.order,
+                    .staff = made.staff,
+                    .tickets = made.tickets});
+}
 
 result<void> correct_passenger_name(request_context const& c,
                                     contract::NameCorrection const& body) {
@@ -38,10 +62,8 @@ result<void> correct_passenger_name(request_context const& c,
   }
   auto const is_changed = TRY(c.accounts.corrections().correct(order.account, ticket.passenger,
                                                                order.booking(), body.name));
-  if (!is_changed) return {};
-  record_correction(c.records, order.order, made);
-  announce_name_correction(c, order, ticket.passenger);
-  return {};
+  if (is_changed) record_correction(c.records, order.order, made);
+  return announce_correction(c, order, ticket.passenger, made);
 }
 
 // The address of a registered account can reset its password, so only its owner changes it.
