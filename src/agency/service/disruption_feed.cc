@@ -67,7 +67,7 @@ class disruption_batch {
   void add(disruption const& what) {
     auto const before = deliveries_.size();
     auto const order = try_to_collect(what);
-    auto const reason = std::ranges::find(kQueueReasons, what.kind, &queue_reason::kind);
+    auto const* const reason = std::ranges::find(kQueueReasons, what.kind, &queue_reason::kind);
     if (!order || reason == kQueueReasons.end()) return;
     if (deliveries_.size() > before &&
         service_.tasks.disruptions().has_delivered(deliveries_.back()))

@@ -59,7 +59,7 @@ constexpr auto kDisruptionWords = std::to_array<disruption_words>({
     {disruption_kind::cancelled, "cancelled", "出票前已被取消", "cancelled before ticketing"},
     {disruption_kind::paid_at_counter, "paid_at_counter", "已在窗口付款出票",
      "paid and ticketed at the counter"},
-    {disruption_kind::fee_returned, "fee_returned", "手续费已退还", "fee returned"},
+    {disruption_kind::fee_returned, "fee_returned", "退改签费已退还", "fee returned"},
 });
 static_assert(covers_enum(kDisruptionWords, &disruption_words::kind));
 
