@@ -127,7 +127,11 @@ void watchman::serve(place_in_line place, order_step const& step, watch_news wha
   job.what.order = step.order;
   withdraw_from_waitlist(job, step.order);
   set_party(job, std::move(party));
-  if (is_party_served(job.what)) {
+  // The seat may have come from another order's ticket that the job still counts on.
+  auto const counts_on_others = std::ranges::any_of(job.what.progress.party, [](auto const& who) {
+    return who.has == watched_passenger::status::ticketed;
+  });
+  if ((!counts_on_others || follow_orders(place, job)) && is_party_served(job.what)) {
     return end(place, std::move(what), step.order);
   }
   write_down(job, std::move(what));

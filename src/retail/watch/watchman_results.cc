@@ -20,7 +20,7 @@ constexpr auto kLongRest = seconds{30};
 // that say the house cannot answer now. All others are the buyer's affair.
 constexpr auto kNoRoom = std::to_array<refusal_id>(
     {refusal_code::sold_out, refusal_code::seat_taken, refusal_code::wish_not_met,
-     refusal_code::product_sold_out, refusal_code::extra_sold_out});
+     refusal_code::not_admitted, refusal_code::product_sold_out, refusal_code::extra_sold_out});
 constexpr auto kOfAllTrains =
     std::to_array<refusal_id>({refusal_code::unpaid_order_exists, refusal_code::too_many_orders,
                                refusal_code::too_many_cancellations});

@@ -1,4 +1,5 @@
 #include <array>
+#include <future>
 #include <memory>
 #include <string>
 
@@ -14,7 +15,7 @@
 namespace chepiao::test {
 namespace {
 
-constexpr auto kBothForLongWays = R"(
+constexpr auto kForLongWays = R"(
 channels = ["web"]
 
 [[plan]]
@@ -23,8 +24,7 @@ version = 1
 number = "G1"
 [[plan.protect]]
 min_segments = 2
-seats = 2
-)";
+seats = )";
 
 constexpr auto kSeatsOfG2 = std::to_array<char const*>({"01A", "01B", "01C", "01D", "01F"});
 
@@ -44,10 +44,10 @@ class watch_choices : public watched_sale {
     buy_seat(8, 0, 0, 1, "01A");
     buy_seat(9, 0, 1, 2, "01B");
   }
-  void keep_g1_for_long_ways() {
+  void keep_g1_for_long_ways(int seats = 2) {
     close();
     quotas = std::make_shared<quota_policies const>(
-        quota_book::parse(kBothForLongWays, "quotas.toml"), world.schedule);
+        quota_book::parse(kForLongWays + std::to_string(seats), "quotas.toml"), world.schedule);
     open();
   }
   // G1 goes on from Bton with nobody else, G2 comes there full.
@@ -142,6 +142,23 @@ TEST_F(watch_choices, a_longer_ticket_is_bought_where_a_quota_keeps_the_short_on
   add(3, short_way);
   ASSERT_TRUE(works_until([&] { return is_ordered(3); }));
   EXPECT_EQ(order_of(3).tickets.at(0).to, stop_index{2});
+}
+
+TEST_F(watch_choices, a_job_that_loses_the_last_seat_outside_a_quota_takes_the_next_at_once) {
+  keep_g1_for_long_ways(1);
+  auto short_way = only_on_g1(1);
+  short_way.ways = {{.from = "Aton", .to = "Bton"}};
+  add(1, short_way);
+  short_way.passengers = {somebody(2)};
+  add(2, short_way);
+  auto go_on = std::promise<void>{};  // both ask before the engine decides
+  sales->find_order({1, 1}, [until = go_on.get_future()](auto const&) { until.wait(); });
+  watch->work();
+  go_on.set_value();
+  ASSERT_TRUE(works_until([&] { return job(2).news.back().why == "not_admitted"; }));
+
+  give_back(job(1).order.value(), 1);
+  EXPECT_TRUE(works_until([&] { return is_ordered(2); }));
 }
 
 TEST_F(watch_choices, what_goes_as_wished_is_liked_better_than_a_longer_ticket) {

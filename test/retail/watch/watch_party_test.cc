@@ -127,6 +127,15 @@ TEST_F(watched_party, ends_when_the_last_hold_is_paid) {
   EXPECT_EQ(statuses(), (std::vector{ticketed, ordered}));
 }
 
+TEST_F(watched_party, goes_on_for_somebody_whose_ticket_is_refunded_while_it_orders) {
+  auto const ticket = hold_for_the_first();
+  pay(ticket, 1);
+  add(1, pair());
+  watch->work();  // orders for the second, and has not seen the answer
+  ASSERT_TRUE(ask(200, refund_tickets{.order = ticket, .account = account_id{1}}));
+  ASSERT_TRUE(comes_to({ordered, ordered}));
+}
+
 TEST_F(watched_party, stops_when_everybody_has_a_ticket) {
   pay(hold_for_the_first(), 1);
   add(1, wish(100));
