@@ -42,7 +42,7 @@ void add_new_job(CLI::App& command, watch_arguments& a) {
                      "latest departure, such as 12:00; if before --leaves-from, on the next day");
   command.add_option("--arrives-by", a.arrives_by,
                      "latest arrival, such as 18:00; on the next day unless after --leaves-from");
-  command.add_option("--price-max", a.price_max, "maximum adult fare in yuan");
+  command.add_option("--price-max", a.price_max, "maximum adult fare, such as 12.50");
   command.add_option("--fewest", job.fewest,
                      "if there are not enough seats for everyone, book for at least this many, in "
                      "the order given");
