@@ -34,7 +34,7 @@ const newlyPlaced = (event) => newlyHeld(event).filter((ticket) =>
 const stock = {
   'a seat is sold once': {
     eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => ticket.seat && !wasInOtherVehicle(tally, ticket)), (ticket) =>
-      tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket))
+      tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket) && !wasInOtherVehicle(tally, other))
       && `${ticket.seat} on ${rideText(ticket)} is taken`),
   },
   "an extra's seat goes to its holder first, and to anybody else last": {
