@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { Clock, day } from '../compat/lib/clock.mjs'
 import { query } from '../compat/lib/sqlite.mjs'
-import { agencySettings, office, stationCodes } from './agency-office.mjs'
+import { agencySettings, office, stationCodes, Terminal } from './agency-office.mjs'
 import { Callbacks } from './callbacks.mjs'
 import { DisruptedAgency, own, until } from './disrupted-agency.mjs'
 import { Inbox } from './guest-mail.mjs'
@@ -119,7 +119,14 @@ async function byStaff(check, scene) {
   const firstLines = (rows) => rows.map(({ text_en: text }) => text.split('\n')[0]).join()
   check('and with the passenger, by number and by name', all.map(({ details }) => details.passengers).join() === '2,1,2' && firstLines(all) === 'For: LI/BAO,For: LI NA,For: LI/BAO'
     && firstLines((await agency.inbox()).slice(0, 3)) === firstLines(all), `${all.map(({ details }) => details.passengers)} ${firstLines(all)} ${firstLines(await agency.inbox())}`)
+  const [number] = all[1].details.ticketNos
+  const lookedUp = [await agency.host(`DETR:TN/${number}`), await agency.host(`DETR:TN/${all[0].details.ticketNos[0]}`)]
+  check('and by a ticket number that DETR finds', /LI.NA[^]*REFUNDED/.test(lookedUp[0].text) && lookedUp[1].text.includes('EXCHANGED') && all[1].text_en.includes(number), JSON.stringify(lookedUp))
+  const line = await agency.host(`QS:RE${'^QN'.repeat(before + 1)}`)
+  check('the queue has the amount and the ticket', line.data.why === 'REFUNDED BY STAFF' && line.data.detail === `CNY ${all[1].details.amount}  TN ${number}` && line.text.includes(line.data.detail), line.text)
+  await agency.host('IG')
   await until('the callbacks', () => new Set(callbacks.heard.filter(({ said }) => said.pnr === pnr).map(({ id }) => id)).size === 3)
+  check('where a refund went is signed', callbacks.heard.some(({ said, isSigned }) => said.pnr === pnr && said.refundedTo?.agency === all[1].details.amount && isSigned))
 }
 
 async function ownStepsAndFees(check, { agency, clock }) {
@@ -128,7 +135,7 @@ async function ownStepsAndFees(check, { agency, clock }) {
   await agency.host(`RT${pnr}^XEP1^@`)
   await agency.told('POST', `/api/v1/admin/counter/orders/${order}/fee-returns`, { reason: 'other', amount: 500 })
   const fee = await agency.latest(pnr, 'fee_returned')
-  check("a returned fee is announced, and the agent's own refund is not", fee.details.amount === '5.00' && events(await agency.disruptions(pnr)) === 'fee_returned', JSON.stringify(await agency.disruptions(pnr)))
+  check("a returned fee is announced, and the agent's own refund is not", fee.details.amount === '5.00' && fee.details.passengers.join() === '1' && events(await agency.disruptions(pnr)) === 'fee_returned', JSON.stringify(await agency.disruptions(pnr)))
   await agency.told('POST', `/api/v1/admin/orders/${order}/refunds`, { ticket_ids: [tickets[1].ticket_id], reason: 'other' })
   const waived = await agency.latest(pnr, 'refunded_by_staff')
   check('a refund without a fee names its passenger', waived.details.passengers.join() === '2' && waived.details.amount === '200.00', JSON.stringify(waived))
@@ -161,11 +168,28 @@ async function manyAcrossKills(check, scene) {
   check('many are one entry of the inbox', unread.length === 1 && unread[0].count === pnrs.length + 1 && unread[0].pnr === last, JSON.stringify(unread))
 }
 
+// Returns the task that paid the fare.
+async function ticketByTask({ agency, folder }, date) {
+  const terminal = new Terminal(folder, await agency.newTerminal('A1'), agency.server.port)
+  const carryOut = async (type, params) => {
+    const { task_id: id } = await agency.told('POST', '/api/v1/tasks', { type, params }, agency.user)
+    return until(type, () => agency.told('GET', `/api/v1/tasks/${id}`, undefined, agency.user).then((task) => task.ended_at && task))
+  }
+  terminal.start()
+  try {
+    await terminal.works()
+    const { pnr } = await carryOut('book_pnr', { from: 'AAA', to: 'EEE', date, train: 'X1', class: 'O', passengers: [{ name: '张三', idNo: 'E30000001', idType: 'PP' }] })
+    return await carryOut('issue_ticket', { pnr })
+  } finally {
+    await terminal.stop()
+  }
+}
+
 async function compensation(check, scene) {
   const { agency, clock } = scene
   const { examples } = await agency.told('GET', '/api/v1/admin/compensation/scheme')
   await agency.told('PUT', '/api/v1/admin/compensation/scheme', { ...examples.find(({ code }) => code === 'delay_repay').scheme, automatic: false })
-  const pnr = await agency.ticket(clock.date(1))
+  const { pnr, task_id: task } = await ticketByTask(scene, clock.date(1))
   const [{ order_id: order }] = await agency.orders()
   const isFreeInApi = async () => {
     const { orders, journeys } = await agency.told('GET', `/api/v1/admin/bookings/${order}`)
@@ -189,6 +213,8 @@ async function compensation(check, scene) {
     return (await agency.disruptions(pnr)).find(({ details }) => details.event === 'compensation_paid')
   })
   check('compensation is announced, and paid without a claim', due.details.amount === '200.00' && paid.details.amount === '200.00', JSON.stringify([due, paid]))
+  const { funds } = await agency.told('GET', `${admin}/funds?kind=fare_refund`)
+  check('to the task that paid', paid.details.refundedTo.agency === '200.00' && funds[0].task_id === task && funds[0].remark === pnr, JSON.stringify([paid, funds]))
   check('then no free refund is offered', wasFree && !await isFree() && due.details.feeFree && !paid.details.feeFree)
   check('nor by the order or the journey', wasFreeInApi === 'true,true' && await isFreeInApi() === 'false,false', `${wasFreeInApi} ${await isFreeInApi()}`)
   check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === before + 2)
@@ -218,7 +244,7 @@ export async function drill(check) {
   const agency = new DisruptedAgency(server)
   try {
     await agency.open()
-    for (const part of [delayThenMove, subscription, owners, byStaff, ownStepsAndFees, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail })
+    for (const part of [delayThenMove, subscription, owners, byStaff, ownStepsAndFees, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail, folder })
     const stored = onPostgres ? [] : query(join(server.data, 'agency/bureau.db'), 'SELECT * FROM disruptions')
     check('no callback, email or stored message names a passenger', !/LI[/ ](NA|BO|BAO)|E2000/.test(JSON.stringify([callbacks.heard, mail.emailsTo('carl@example.net'), stored])))
     if (!onPostgres) await upgrade(check, { agency, clock })

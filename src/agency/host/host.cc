@@ -13,6 +13,7 @@
 #include "agency/host/pnr_retention.h"
 #include "agency/host/reading.h"
 #include "agency/host/rides.h"
+#include "agency/host/ticket_numbering.h"
 #include "agency/host/verbs.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/key_keeper.h"
@@ -52,7 +53,7 @@ struct sessions::impl {
         records{file, bookings_store().key(with.people.keys().at_start()), with.chance,
                 with.people.keys().rotations_at_start()},
         queues{file},
-        names{hmac_sha256(with.people.agency_key(), chepiao::bytes_of(kNamesPurpose))} {}
+        names{installation_numbers(with.people)} {}
 
   // One session: used by one command at a time.
   struct place {
@@ -215,6 +216,10 @@ screen sessions::impl::work(session_state& state, typed const& what) {
   }
   refused += out.code == "ok" ? 0 : 1;
   return out;
+}
+
+numbers installation_numbers(identity const& people) {
+  return numbers{hmac_sha256(people.agency_key(), chepiao::bytes_of(kNamesPurpose))};
 }
 
 sessions::sessions(parts p) : impl_{std::make_unique<impl>(std::move(p))} {}

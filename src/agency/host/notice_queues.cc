@@ -8,9 +8,12 @@
 #include <string_view>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "agency/host/pnr_records.h"
 #include "agency/host/queue_records.h"
 #include "platform/base/enum_table.h"
+#include "platform/text/amount_text.h"
 #include "sales/read_model/order_store.h"
 
 namespace chepiao::host {
@@ -55,10 +58,12 @@ std::vector<notice> unqueued_notices(order_store& orders, account_id account, st
   return out;
 }
 
-std::string_view queue_reason(notice const& what) {
-  if (what.kind != notice_kind::delayed || what.delay > seconds{0}) {
-    return enum_entry(kNoticeQueues, what.kind).why;
+std::string queue_reason(notice const& what) {
+  auto why = std::string{enum_entry(kNoticeQueues, what.kind).why};
+  if (what.kind == notice_kind::waived && what.amount > minor_units{}) {
+    return fmt::format("{}  {} {}", why, what.money.text(), amount_text(what.amount, what.money));
   }
+  if (what.kind != notice_kind::delayed || what.delay > seconds{0}) return why;
   return what.delay < seconds{0} ? "TRAIN LEAVES EARLY" : "TRAIN ON TIME AGAIN";
 }
 
@@ -79,7 +84,7 @@ void queue_notices(order_store& orders,
                        .item = {.queue = std::string{enum_entry(kNoticeQueues, each.kind).queue},
                                 .pnr = affected.number,
                                 .at = each.at,
-                                .why = std::string{queue_reason(each)}}});
+                                .why = queue_reason(each)}});
     }
   }
   queues.hear(account, fresh.front().number, items);

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "agency/host/ticket_numbering.h"
 #include "platform/base/enum_table.h"
 
 namespace chepiao::host {
@@ -13,23 +14,6 @@ namespace {
 
 constexpr auto kStatusTexts = std::to_array<std::string_view>(
     {"OPEN FOR USE", "CHECKED IN", "REFUNDED", "REFUNDED", "EXCHANGED"});
-
-// In the sequence of issue, so that a change that is paid late renumbers no ticket.
-std::vector<order_view const*> numbered_orders(booking_view const& booking,
-                                               std::span<money_line const> money) {
-  auto out = std::vector{&booking.orders.front()};
-  for (auto const& each : std::span{booking.orders}.subspan(1)) {
-    if (has_issued(each)) out.push_back(&each);
-  }
-  std::ranges::stable_sort(std::span{out}.subspan(1), {}, [&](order_view const* order) {
-    auto issued = order->created_at;
-    for (auto const& line : money) {
-      if (line.order == order->order && line.what == money_move::paid) issued = line.at;
-    }
-    return issued;
-  });
-  return out;
-}
 
 bool is_lost(booking_view const& booking, ticket_id ticket) {
   return std::ranges::any_of(booking.journeys, [&](party_journey const& journey) {
@@ -51,8 +35,7 @@ ticket_state state_of(booking_view const& booking, order_view const& order, std:
 }  // namespace
 
 bool has_issued(order_view const& order) {
-  return order.status == order_status::ticketed || order.status == order_status::refunded ||
-         order.status == order_status::changed;
+  return is_issued_status(order.status);
 }
 
 std::string_view pnr_ticket::status() const {
@@ -73,7 +56,7 @@ pnr_booking booking_of_pnr(booking_view const& booking,
   auto const& first = booking.orders.front();
   auto out = pnr_booking{.first = first, .status = first.status, .tickets = {}};
   auto serial = std::size_t{0};
-  for (auto const* const order : numbered_orders(booking, money)) {
+  for (auto const* const order : numbered_orders(booking.orders, money)) {
     out.total += order->total;
     for (auto i = std::size_t{0}; i < order->tickets.size(); ++i, ++serial) {
       auto const index = static_cast<std::uint8_t>(i);

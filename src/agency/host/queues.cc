@@ -53,7 +53,10 @@ answer open_item(turn const& t, std::optional<queued_pnr> const& item) {
   auto out = booking_page(t, t.work());
   out.lines.insert(out.lines.begin(), heading);
   out.data["queue"] = item->queue;
-  out.data["why"] = item->why;
+  // Programs compare the reason, so what follows it after two spaces is a field of its own.
+  auto const gap = item->why.find("  ");
+  out.data["why"] = item->why.substr(0, gap);
+  if (gap != std::string::npos) out.data["detail"] = item->why.substr(gap + 2);
   return out;
 }
 

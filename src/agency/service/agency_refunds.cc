@@ -19,6 +19,7 @@
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
 #include "sales/event/agency_payment.h"
+#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/counter_dues.h"
 
 namespace chepiao::api::cloud {
@@ -61,6 +62,19 @@ result<void> credit_task_fare(agency_cloud& all,
       [&](auto tell) { all.tasks.money().change(refund, name, remark, std::move(tell)); });
 }
 
+// A stand-in, for a booking that has left the engine, names the payer but not their task.
+std::optional<bureau::task_row> task_behind_stand_in(agency_cloud& all, payout_view const& payout) {
+  auto const booking = all.with.orders.find_booking(payout.order);
+  if (!booking) return std::nullopt;
+  for (auto const& part : agency_payments_of(all.with.orders, *booking)) {
+    if (part.payment.high == payout.payment.high &&
+        agency_kind_of(part.payment) == agency_payment_kind::task) {
+      return all.tasks.tasks().find(agency::task_id{part.payment.low});
+    }
+  }
+  return std::nullopt;
+}
+
 // The credit comes first: both steps can be repeated, and the payout stays due until the second.
 result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
   auto const payer = account_id{payout.payment.high};
@@ -71,6 +85,8 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
     if (task && task->user != payer) task.reset();
   } else if (!is_agency_payment(payout.method, payout.payment)) {
     return {};
+  } else if (kind == agency_payment_kind::stand_in) {
+    task = task_behind_stand_in(all, payout);
   }
   // Also true of a stand-in for cash, whose id is like a task's but names no user.
   if (agency::is_payer_deleted(all, payout.payment)) return {};

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "platform/base/enum_table.h"
+#include "sales/read_model/funding.h"
 
 namespace chepiao::agency {
 namespace {
@@ -65,8 +66,6 @@ bool may_concern(disruption_kind kind, party_ticket const& ticket) {
     case disruption_kind::refunded:
     case disruption_kind::refunded_by_staff:
       return ticket.is_gone && !ticket.is_changed;
-    case disruption_kind::fee_returned:
-      return true;
     default:
       return !ticket.is_gone;
   }
@@ -120,10 +119,22 @@ std::vector<party_leg> waited_for_legs(stored_order const& order) {
   return out;
 }
 
-std::optional<std::vector<party_leg>> affected_legs(disruption const& what,
-                                                    stored_order const& order,
-                                                    std::span<passenger_id const> only) {
-  if (order.tickets.empty()) return waited_for_legs(order);
+// The journal does not say whose fee was returned. A fee is kept of a refund or of the change that
+// made the order, so it is clear if all of them are one passenger's, or if there is only the
+// change.
+std::uint64_t tickets_with_fee(stored_order const& order) {
+  auto const refunded = order.refunded & ~order.changed;
+  auto const charged = order.replaces ? ~std::uint64_t{0} : refunded;
+  return refunded == 0 || passengers_of(order, charged).size() == 1 ? charged : 0;
+}
+
+// Nothing if the event did not concern these passengers.
+std::optional<std::vector<party_ticket>> affected_tickets(disruption const& what,
+                                                          stored_order const& order,
+                                                          std::span<passenger_id const> only) {
+  if (order.tickets.empty() || (what.kind == disruption_kind::fee_returned && what.tickets == 0)) {
+    return std::vector<party_ticket>{};
+  }
   auto tickets = party_tickets(order, only);
   auto const narrow = [&](auto const& test) {
     auto const fits = std::bind_front(test, what.kind);
@@ -139,9 +150,7 @@ std::optional<std::vector<party_leg>> affected_legs(disruption const& what,
     if (!narrow(&may_concern) && !only.empty()) return std::nullopt;
     narrow(&shows_sign_of);
   }
-  auto out = std::vector<party_leg>{};
-  for (auto const& each : tickets) add_party_leg(out, each);
-  return out;
+  return tickets;
 }
 
 // A change that is not paid for yet has replaced nothing.
@@ -169,6 +178,81 @@ void add_current_state(disruption_report& report,
     report.status = status;
     add_party_leg(report.legs, ticket);
   }
+}
+
+bool is_about_running(disruption_kind kind) {
+  return kind >= disruption_kind::schedule_changed && kind <= disruption_kind::compensation_due;
+}
+
+void add_concerned(disruption_report& report, order_id order, party_ticket const& ticket) {
+  report.tickets.push_back({order, static_cast<std::uint8_t>(ticket.index)});
+  if (std::ranges::count(report.passengers, ticket.held->passenger) == 0) {
+    report.passengers.push_back(ticket.held->passenger);
+  }
+}
+
+// An event of a train names no tickets, so it is about the holders of the affected ones.
+// Compensation is announced for a whole booking, and is also due for other orders that are as late.
+void add_riders(disruption_report& report,
+                stored_booking const& booking,
+                std::span<party_ticket const> affected,
+                std::span<passenger_id const> only) {
+  auto delay = seconds{0};
+  for (auto const& each : affected) {
+    add_concerned(report, report.event.order, each);
+    delay = std::max(delay, each.route->status.arrival_delay);
+  }
+  auto const is_due = report.event.kind == disruption_kind::compensation_due && delay > seconds{0};
+  auto travelling = std::vector<passenger_id>{};
+  for (auto const& order : booking.orders) {
+    if (status_in_booking(order) == party_status::ended) continue;
+    for (auto const& each : party_tickets(order, only)) {
+      if (each.is_gone) continue;
+      travelling.push_back(each.held->passenger);
+      if (is_due && order.order != report.event.order &&
+          each.route->status.arrival_delay >= delay) {
+        add_concerned(report, order.order, each);
+      }
+    }
+  }
+  auto const is_named = [&](passenger_id who) {
+    return std::ranges::count(report.passengers, who) > 0;
+  };
+  if (std::ranges::all_of(travelling, is_named)) {
+    report.passengers.clear();
+    report.tickets.clear();
+  }
+}
+
+// Money that is paid back gives no right, so only the tickets that it is for count.
+std::vector<party_leg> fee_free_legs(disruption_report const& report,
+                                     stored_booking const& booking,
+                                     std::span<passenger_id const> only) {
+  auto out = report.affected;
+  if (report.event.kind != disruption_kind::compensation_paid &&
+      report.event.kind != disruption_kind::fee_returned) {
+    auto concerned = disruption_report{};
+    for (auto const& each : booking.orders) {
+      add_current_state(concerned, each,
+                        report.passengers.empty() ? only : std::span{report.passengers});
+    }
+    out = std::move(concerned.legs);
+  }
+  std::erase_if(out, [](party_leg const& leg) { return !leg.route.fee_free; });
+  return out;
+}
+
+// Other orders of the booking may have been refunded at the same moment.
+std::vector<funding_share> refund_destinations(disruption const& what,
+                                               stored_booking const& booking) {
+  auto const order =
+      std::ranges::find(booking.orders, what.other.value_or(what.order), &stored_order::order);
+  if (order == booking.orders.end() || what.amount == minor_units{} ||
+      what.kind == disruption_kind::compensation_due) {
+    return {};
+  }
+  auto own = refund_split({.orders = {*order}, .money = {}}, what.at, what.amount);
+  return own.empty() ? refund_split(booking, what.at, what.amount) : own;
 }
 
 // An exchange may take tickets of several orders, and its new order has all their passengers.
@@ -231,20 +315,29 @@ std::optional<disruption_report> report_disruption(disruption const& what,
                                                    std::span<passenger_id const> only) {
   auto const order = std::ranges::find(booking.orders, what.order, &stored_order::order);
   if (order == booking.orders.end() || is_part_of_change(what.kind, *order)) return std::nullopt;
-  auto affected = affected_legs(what, *order, only);
-  if (!affected) return std::nullopt;
   auto out = disruption_report{.event = what,
                                .money = order->money,
-                               .affected = *std::move(affected),
+                               .affected = {},
                                .status = party_status::ended,
                                .legs = {},
-                               .passengers = named_passengers(what, booking),
                                .paid = paid_for_change(what, booking)};
+  if (what.kind == disruption_kind::fee_returned) out.event.tickets = tickets_with_fee(*order);
+  auto const affected = affected_tickets(out.event, *order, only);
+  if (!affected) return std::nullopt;
+  if (order->tickets.empty()) out.affected = waited_for_legs(*order);
+  out.passengers = named_passengers(out.event, booking);
   auto const is_outside = [&](passenger_id who) { return std::ranges::count(only, who) == 0; };
   if (!only.empty() && (out.passengers.empty() || std::erase_if(out.passengers, is_outside) > 0)) {
     out.event.amount = out.paid = {};
   }
+  for (auto const& each : *affected) {
+    add_party_leg(out.affected, each);
+    if (out.event.tickets != 0) add_concerned(out, what.order, each);
+  }
+  if (is_about_running(what.kind)) add_riders(out, booking, *affected, only);
   for (auto const& each : booking.orders) add_current_state(out, each, only);
+  out.refunded_to = refund_destinations(out.event, booking);
+  out.fee_free = fee_free_legs(out, booking, only);
   return out;
 }
 

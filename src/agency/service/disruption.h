@@ -69,8 +69,12 @@ struct disruption_report {
   std::vector<party_leg> affected;  // by departure
   party_status status{};            // now, as are the legs
   std::vector<party_leg> legs;
-  std::vector<passenger_id> passengers{};  // whose tickets the event names
+  std::vector<passenger_id> passengers{};  // whom it concerns; empty if unknown, or just everybody
   minor_units paid{};                      // for a change
+  std::vector<ticket_id> tickets{};        // theirs that it concerns
+  std::vector<std::string> ticket_numbers{};  // of those, where a PNR gives them one
+  std::vector<funding_share> refunded_to{};   // where the amount went; empty if unknown
+  std::vector<party_leg> fee_free{};  // what those concerned may refund or change without a fee
 };
 
 // For the passengers in `only`, or for all if it is empty. A part of the party is given the amounts

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 #include <boost/json.hpp>
 
+#include "agency/host/ticket_numbering.h"
 #include "agency/service/account_sales.h"
 #include "agency/service/cloud.h"
 #include "agency/service/pnr_ownership.h"
@@ -30,7 +31,7 @@ std::vector<disruption_audience> audiences_of(api::agency_cloud& service, order_
   auto const party = order ? passengers_of(*order) : std::vector<passenger_id>{};
   auto const pnrs = service.host_sessions.pnrs_of(booking);
   for (auto const& [origin, passengers] : pnrs) {
-    out.push_back({.sale = {booking, origin.code, origin.office, party},
+    out.push_back({.sale = {booking, origin.code, origin.office, party, origin.booked_as},
                    .users = users_in_charge(service, origin),
                    .passengers = pnrs.size() > 1 ? passengers : std::vector<passenger_id>{}});
   }
@@ -39,6 +40,20 @@ std::vector<disruption_audience> audiences_of(api::agency_cloud& service, order_
     out.push_back({.sale = {.booking = booking, .passengers = party}, .users = {*seller}});
   }
   return out;
+}
+
+void add_ticket_numbers(api::agency_cloud& service,
+                        sale_name const& sale,
+                        stored_booking const& booking,
+                        disruption_report& report) {
+  if (!sale.booked_as || report.tickets.empty()) return;
+  auto const names = host::installation_numbers(service.with.people);
+  auto const series = names.pnr_in(sale.booked_as->text()).value();
+  for (auto const ticket : report.tickets) {
+    if (auto const serial = host::issued_serial(booking.orders, booking.money, ticket)) {
+      report.ticket_numbers.push_back(names.ticket_number({.series = series, .index = *serial}));
+    }
+  }
 }
 
 bureau::disruption_row with_passenger_names(api::agency_cloud& service,

@@ -58,21 +58,22 @@ class disruption_batch {
   explicit disruption_batch(api::agency_cloud& service) : service_{service} {}
 
   void add(logged_notice const& each) {
-    if (auto const order = try_to_collect(disruption_of(each.what, each.tickets))) {
-      buyers_.insert(order->account);
+    if (auto const news = try_to_collect(disruption_of(each.what, each.tickets))) {
+      buyers_.insert(news->buyer);
     }
   }
 
   // One that is repeated must not come back to a queue from which it was taken.
   void add(disruption const& what) {
     auto const before = deliveries_.size();
-    auto const order = try_to_collect(what);
+    auto const news = try_to_collect(what);
     auto const* const reason = std::ranges::find(kQueueReasons, what.kind, &queue_reason::kind);
-    if (!order || reason == kQueueReasons.end()) return;
+    if (!news || reason == kQueueReasons.end()) return;
     if (deliveries_.size() > before &&
         service_.tasks.disruptions().has_delivered(deliveries_.back()))
       return;
-    service_.host_sessions.queue_refund_news(order->booking, what.at, std::string{reason->why});
+    service_.host_sessions.queue_refund_news(news->booking, what.at,
+                                             std::string{reason->why} + news->detail);
   }
 
   bool is_empty() const { return deliveries_.empty(); }
@@ -94,8 +95,14 @@ class disruption_batch {
   }
 
  private:
+  struct pnr_news {
+    order_id booking;
+    account_id buyer{};
+    std::string detail;  // for the queue
+  };
+
   // A damaged record must not hold up everybody else's messages.
-  std::optional<stored_order> try_to_collect(disruption const& what) {
+  std::optional<pnr_news> try_to_collect(disruption const& what) {
     try {
       return collect(what);
     } catch (corrupt_bytes const& e) {
@@ -104,17 +111,18 @@ class disruption_batch {
     }
   }
 
-  // Returns the order if the event concerns a PNR.
-  std::optional<stored_order> collect(disruption const& what) {
-    auto order = service_.with.orders.find(what.order);
+  // Returns nothing unless the event concerns a PNR.
+  std::optional<pnr_news> collect(disruption const& what) {
+    auto const order = service_.with.orders.find(what.order);
     if (!order) return std::nullopt;
     auto const audiences = audiences_of(service_, order->booking);
     if (audiences.empty()) return std::nullopt;
     auto const booking = service_.with.orders.find_booking(what.order).value();
     auto concerns_pnr = false;
     for (auto const& each : audiences) {
-      auto const report = report_disruption(what, booking, each.passengers);
+      auto report = report_disruption(what, booking, each.passengers);
       if (!report) continue;
+      add_ticket_numbers(service_, each.sale, booking, *report);
       concerns_pnr = each.sale.pnr.has_value();
       auto row = disruption_message(*report, each.sale);
       for (auto const user : each.users) {
@@ -123,8 +131,11 @@ class disruption_batch {
         deliveries_.push_back({what.source, row, callback_of(user)});
       }
     }
-    if (!concerns_pnr) order.reset();
-    return order;
+    // All PNRs of a booking get the same line in the queue.
+    auto whole = concerns_pnr ? report_disruption(what, booking, {}) : std::nullopt;
+    if (!whole) return std::nullopt;
+    add_ticket_numbers(service_, audiences.front().sale, booking, *whole);
+    return pnr_news{order->booking, order->account, queue_detail(*whole)};
   }
 
   // A subscription rests while its key is disabled, and ends with the key.

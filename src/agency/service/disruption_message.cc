@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +18,7 @@
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/text/amount_text.h"
+#include "sales/event/tender_names.h"
 
 namespace chepiao::agency {
 namespace {
@@ -72,8 +75,25 @@ bool has_route(party_leg const& leg) {
   return !leg.route.current().numbers.empty();
 }
 
-bool is_fee_free(disruption_report const& report) {
-  return std::ranges::any_of(report.legs, [](party_leg const& leg) { return leg.route.fee_free; });
+enum class refund_target : std::uint8_t { agency, counter, voucher, payer };
+constexpr auto kRefundTargetNames =
+    std::to_array<std::string_view>({"agency", "counter", "voucher", "payer"});
+
+// Only an office's booking account has a balance that can pay for a PNR.
+refund_target refund_target_of(funding_source const& source, bool is_pnr) {
+  if (source.is_tender(kAgencyFundsCode) || (is_pnr && source.method == payment_method::balance)) {
+    return refund_target::agency;
+  }
+  if (source.method == payment_method::counter) return refund_target::counter;
+  return source.method == payment_method::voucher ? refund_target::voucher : refund_target::payer;
+}
+
+minor_units refunded_to(disruption_report const& report, refund_target target, bool is_pnr) {
+  auto sum = minor_units{};
+  for (auto const& each : report.refunded_to) {
+    if (refund_target_of(each.source, is_pnr) == target) sum += each.amount;
+  }
+  return sum;
 }
 
 // "2026-11-25 08:00"
@@ -127,27 +147,26 @@ seconds earlier_by(disruption_report const& report) {
 // One message in one language.
 class disruption_writer {
  public:
-  disruption_writer(disruption_report const& report, language speaks)
-      : report_{report}, speaks_{speaks} {}
+  disruption_writer(disruption_report const& report, language speaks, bool is_pnr)
+      : report_{report}, speaks_{speaks}, is_pnr_{is_pnr} {}
 
-  std::string title(std::string const& reference, bool is_pnr) const {
-    auto trains = std::vector<std::string>{};
-    for (auto const& leg : report_.affected) {
-      if (!has_route(leg) || trains.size() == kTrainsInTitleMax) continue;
-      auto const& runs = leg.route.current();
-      trains.push_back(say("{1} {0}", "{0} on {1}", train_title(runs.numbers), travel_date(runs)));
-    }
+  std::string title(std::string const& reference) const {
     auto what = headline();
     if (auto const by = earlier_by(report_); by > seconds{0}) {
       what += say("，提前 {}出发", ", leaves {} earlier", local_duration(by, speaks_));
     }
-    return say("{} {}：{} {}", "{} {}, {}: {}", is_pnr ? "PNR" : say("订单", "Booking"), reference,
-               local_list(trains, speaks_), what);
+    auto const sale = fmt::format("{} {}", is_pnr_ ? "PNR" : say("订单", "Booking"), reference);
+    auto const trains = train_list(report_.affected, kTrainsInTitleMax);
+    return trains.empty() ? say("{}：{}", "{}: {}", sale, what)
+                          : say("{}：{} {}", "{}, {}: {}", sale, trains, what);
   }
 
   std::string text(std::vector<std::size_t> const& passengers) const {
     auto lines = std::vector<std::string>{};
-    if (!passengers.empty()) {
+    if (!report_.ticket_numbers.empty()) {
+      lines.push_back(say("涉及票号：{}", "Tickets concerned: {}",
+                          fmt::to_string(fmt::join(report_.ticket_numbers, say("、", ", ")))));
+    } else if (!passengers.empty()) {
       lines.push_back(say("涉及原订单的第 {} 位旅客。",
                           passengers.size() == 1
                               ? "This concerns passenger {} of the original booking."
@@ -155,6 +174,7 @@ class disruption_writer {
                           fmt::to_string(fmt::join(passengers, say("、", ", ")))));
     }
     if (report_.event.amount > minor_units{}) lines.push_back(amount_line());
+    if (!report_.refunded_to.empty()) add_refund_lines(lines);
     if (report_.paid > minor_units{}) {
       lines.push_back(say("改签已补款 {}。", "{} was paid for the change.",
                           local_money(report_.paid, report_.money, speaks_)));
@@ -166,20 +186,52 @@ class disruption_writer {
         lines.push_back(say("购票时：{}", "Sold as: {}", ride_text(leg.route.sold)));
       }
     }
-    lines.push_back(status_line());
-    for (auto const& leg : report_.legs) {
-      if (has_route(leg)) lines.push_back(leg_line(leg));
-    }
-    if (is_fee_free(report_)) {
-      lines.push_back(say("受影响的车票可免费退票或改签。",
-                          "The affected tickets can be refunded or changed without a fee."));
-    }
+    // A returned fee changes no ticket.
+    if (report_.event.kind != disruption_kind::fee_returned) add_state_lines(lines);
     return fmt::to_string(fmt::join(lines, "\n"));
   }
 
  private:
   std::string say(std::string_view zh, std::string_view en, auto const&... values) const {
     return fmt::format(fmt::runtime(speaks_ == language::zh ? zh : en), values...);
+  }
+
+  std::string train_list(std::vector<party_leg> const& legs, std::size_t most) const {
+    auto trains = std::vector<std::string>{};
+    for (auto const& leg : legs) {
+      if (!has_route(leg) || trains.size() == most) continue;
+      auto const& runs = leg.route.current();
+      trains.push_back(say("{1} {0}", "{0} on {1}", train_title(runs.numbers), travel_date(runs)));
+    }
+    return trains.empty() ? std::string{} : local_list(trains, speaks_);
+  }
+
+  void add_state_lines(std::vector<std::string>& lines) const {
+    lines.push_back(status_line());
+    for (auto const& leg : report_.legs) {
+      if (has_route(leg)) lines.push_back(leg_line(leg));
+    }
+    if (auto const trains = train_list(report_.fee_free, report_.fee_free.size());
+        !trains.empty()) {
+      lines.push_back(say("{} 受影响的车票可免费退票或改签。",
+                          "The affected tickets for {} can be refunded or changed without a fee.",
+                          trains));
+    }
+  }
+
+  void add_refund_lines(std::vector<std::string>& lines) const {
+    auto const add = [&](refund_target target, std::string_view zh, std::string_view en) {
+      if (auto const sum = refunded_to(report_, target, is_pnr_); sum > minor_units{}) {
+        lines.push_back(say(zh, en, local_money(sum, report_.money, speaks_)));
+      }
+    };
+    add(refund_target::agency, "{} 已退入付款的代理账户。",
+        "{} was credited to the agency account that paid.");
+    add(refund_target::counter, "{} 由付款人到窗口领取。",
+        "{} is due at the counter to whoever paid there.");
+    add(refund_target::voucher, "{} 已退回付款所用的代金券。",
+        "{} went back to the voucher that paid.");
+    add(refund_target::payer, "{} 按原支付方式退回。", "{} goes back the way it was paid.");
   }
 
   std::string headline() const {
@@ -209,7 +261,9 @@ class disruption_writer {
       case disruption_kind::compensation_paid:
         return say("赔偿金额 {}。", "{} was paid.", amount);
       default:
-        return say("退款 {}，退回付款方。", "{} goes back to whoever paid.", amount);
+        return report_.refunded_to.empty()
+                   ? say("退款 {}，退回付款方。", "{} goes back to whoever paid.", amount)
+                   : say("退款 {}。", "The refund is {}.", amount);
     }
   }
 
@@ -261,6 +315,7 @@ class disruption_writer {
 
   disruption_report const& report_;
   language speaks_;
+  bool is_pnr_;
 };
 
 boost::json::object stop_details(leg_end const& end, seconds shift, std::string const& platform) {
@@ -287,6 +342,15 @@ boost::json::array leg_details(std::vector<party_leg> const& legs) {
   return out;
 }
 
+boost::json::object refund_details(disruption_report const& report, bool is_pnr) {
+  auto out = boost::json::object{};
+  for (auto i = std::size_t{0}; i < kRefundTargetNames.size(); ++i) {
+    out[kRefundTargetNames.at(i)] =
+        amount_text(refunded_to(report, static_cast<refund_target>(i), is_pnr), report.money);
+  }
+  return out;
+}
+
 boost::json::object disruption_details(disruption_report const& report, sale_name const& sale) {
   auto const& event = report.event;
   auto out = boost::json::object{{"event", enum_entry(kDisruptionWords, event.kind).name},
@@ -295,13 +359,17 @@ boost::json::object disruption_details(disruption_report const& report, sale_nam
                                  {"affected", leg_details(report.affected)},
                                  {"bookingStatus", enum_entry(kPartyStatusNames, report.status)},
                                  {"legs", leg_details(report.legs)},
-                                 {"feeFree", is_fee_free(report)}};
+                                 {"feeFree", !report.fee_free.empty()}};
   out["bookingId"] = to_text(sale.booking);
   if (sale.pnr) out["pnr"] = sale.pnr->text();
   if (sale.office) out["officeNo"] = sale.office->text();
   if (auto const numbers = passenger_numbers(report, sale); !numbers.empty()) {
     out["passengers"] = boost::json::array(numbers.begin(), numbers.end());
   }
+  if (auto const& tickets = report.ticket_numbers; !tickets.empty()) {
+    out["ticketNos"] = boost::json::array(tickets.begin(), tickets.end());
+  }
+  if (!report.refunded_to.empty()) out["refundedTo"] = refund_details(report, sale.pnr.has_value());
   if (event.kind == disruption_kind::delayed) {
     out["delayMinutes"] = std::chrono::ceil<std::chrono::minutes>(event.delay).count();
   }
@@ -320,17 +388,35 @@ bureau::disruption_row disruption_message(disruption_report const& report, sale_
   auto const is_pnr = sale.pnr.has_value();
   auto const reference =
       is_pnr ? std::string{sale.pnr->text()} : to_text(reference_of(sale.booking));
-  auto const chinese = disruption_writer{report, language::zh};
-  auto const english = disruption_writer{report, language::en};
+  auto const chinese = disruption_writer{report, language::zh, is_pnr};
+  auto const english = disruption_writer{report, language::en, is_pnr};
   auto const passengers = passenger_numbers(report, sale);
   return {.reference = reference,
           .is_pnr = is_pnr,
           .at = report.event.at,
           .details = boost::json::serialize(disruption_details(report, sale)),
-          .title_zh = chinese.title(reference, is_pnr),
+          .title_zh = chinese.title(reference),
           .text_zh = chinese.text(passengers),
-          .title_en = english.title(reference, is_pnr),
+          .title_en = english.title(reference),
           .text_en = english.text(passengers)};
+}
+
+std::string queue_detail(disruption_report const& report) {
+  constexpr auto kTicketsShownMax = std::size_t{4};
+  auto out = std::string{};
+  if (auto const amount = report.event.amount; amount > minor_units{}) {
+    out = fmt::format("  {} {}", report.money.text(), amount_text(amount, report.money));
+    auto const credited = refunded_to(report, refund_target::agency, true);
+    if (!report.refunded_to.empty() && credited != amount) {
+      out += fmt::format(" ({} TO AGENCY)", amount_text(credited, report.money));
+    }
+  }
+  auto const all = std::span{report.ticket_numbers};
+  if (all.empty()) return out;
+  auto const shown = all.first(std::min(all.size(), kTicketsShownMax));
+  out += fmt::format("  TN {}", fmt::join(shown, " "));
+  if (shown.size() < all.size()) out += fmt::format(" +{}", all.size() - shown.size());
+  return out;
 }
 
 boost::json::object disruption_body(bureau::disruption_row const& row) {

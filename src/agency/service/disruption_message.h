@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include <boost/json/object.hpp>
@@ -19,10 +20,14 @@ struct sale_name {
   std::optional<locator> pnr{};
   std::optional<office_no> office{};
   std::vector<passenger_id> passengers{};  // of the first order; RT would renumber them
+  std::optional<locator> booked_as{};      // the PNR under which its tickets are numbered
 };
 
 // All but its id and user.
 bureau::disruption_row disruption_message(disruption_report const&, sale_name const&);
+
+// The amount and the ticket numbers as the host's queue shows them, each after two spaces.
+std::string queue_detail(disruption_report const&);
 
 // The body of its callback, before it is signed.
 boost::json::object disruption_body(bureau::disruption_row const&);

@@ -7,6 +7,7 @@
 
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
+#include "sales/event/tender_names.h"
 
 namespace chepiao::agency {
 namespace {
@@ -129,6 +130,62 @@ TEST_F(disrupted_party, is_offered_no_free_refund_of_compensated_tickets) {
   EXPECT_THAT(message(paid).value().text_en, HasSubstr("without a fee"));
   order_.compensated.push_back({1, minor_units{100}});
   EXPECT_THAT(message(paid).value().text_en, Not(HasSubstr("without a fee")));
+}
+
+TEST_F(disrupted_party, hears_which_part_of_a_refund_reached_the_agency) {
+  auto const add_share = [&](funding_source const& source, std::int64_t amount) {
+    order_.funding.refunds.push_back({{}, {source, minor_units{amount}}});
+  };
+  add_share({.method = payment_method::counter, .tender = {std::string{kAgencyFundsCode}}}, 45'950);
+  add_share({.method = payment_method::counter}, 38'000);
+  add_share({.method = payment_method::voucher}, 1'000);
+  auto refund = event_of(disruption_kind::refunded_by_staff, 84'950);
+  auto const row = message(refund).value();
+  EXPECT_THAT(row.text_en, HasSubstr("459.50 was credited to the agency"));
+  EXPECT_THAT(row.text_en, HasSubstr("380.00 is due at the counter"));
+  EXPECT_THAT(row.text_en, HasSubstr("10.00 went back to the voucher"));
+  EXPECT_THAT(row.details,
+              HasSubstr(R"({"agency":"459.50","counter":"380.00","voucher":"10.00",)"));
+  refund.order = kSoldOrder;
+  auto const report = report_disruption(refund, {.orders = {order_}, .money = {}}, {}).value();
+  EXPECT_THAT(queue_detail(report), testing::EndsWith(" 849.50 (459.50 TO AGENCY)"));
+}
+
+TEST_F(disrupted_party, is_offered_no_free_refund_of_another_train_with_its_compensation) {
+  order_.routes[0].fee_free = order_.routes[3].fee_free = true;
+  EXPECT_THAT(message(event_of(disruption_kind::reseated)).value().text_en,
+              HasSubstr("tickets for G1 on 2026-11-25"));
+  order_.compensated = {{3, minor_units{100}}};
+  auto paid = event_of(disruption_kind::compensation_paid, 100);
+  paid.tickets = 0b1000;
+  EXPECT_EQ(disruption_body(message(paid).value()).at("feeFree"), false);
+}
+
+TEST_F(disrupted_party, hears_whose_fee_was_returned_only_if_that_is_clear) {
+  sale_.passengers = {passenger_id{1}, passenger_id{2}};
+  order_.routes[0].fee_free = true;
+  order_.refunded = 0b1000;
+  auto const fee = event_of(disruption_kind::fee_returned, 500);
+  auto const named = message(fee).value();
+  EXPECT_EQ(named.title_en, "PNR HX4R2T, G5 on 2026-11-25: fee returned");
+  EXPECT_THAT(named.details, HasSubstr(R"("passengers":[2])"));
+  EXPECT_THAT(named.text_en, Not(HasSubstr("G1")));
+  EXPECT_EQ(disruption_body(named).at("feeFree"), false);
+
+  order_.refunded = 0b1100;
+  auto const unclear = message(fee).value();
+  EXPECT_EQ(unclear.title_en, "PNR HX4R2T: fee returned");
+  EXPECT_THAT(unclear.details, HasSubstr(R"("affected":[])"));
+  EXPECT_THAT(unclear.details, Not(HasSubstr("passengers")));
+}
+
+TEST_F(disrupted_party, hears_who_is_on_the_late_train) {
+  sale_.passengers = {passenger_id{1}, passenger_id{2}};
+  order_.refunded = 0b0110;
+  order_.routes[3].status.arrival_delay = seconds{600};
+  for (auto const kind : {disruption_kind::delayed, disruption_kind::compensation_due}) {
+    EXPECT_THAT(message(event_of(kind)).value().details, HasSubstr(R"("passengers":[2])"));
+  }
 }
 
 TEST_F(disrupted_party, without_a_pnr_hears_of_every_kind_by_its_reference) {
