@@ -375,7 +375,7 @@ schemas:
         type: array
         items: {$ref: RefundShare}
         description: Where the refunds went, apart from those as credit. Absent without any, and for some bookings of earlier releases.
-      due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff have yet to pay out. Absent with it."}
+      due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff or the `reseller` have yet to pay out. Absent with it."}
       refund_delayed: {$ref: Money, description: "What is still owed because a payment provider refused or failed to refund it. `refunded` counts it already, unless its payment came too late to buy anything. Absent without any."}
       refund_held: {$ref: Money, description: "Likewise, what waits until a dispute or an earlier refund of its payment has ended."}
       reseller:

@@ -209,7 +209,7 @@ async function ownAndStaffRefunds(check, operator) {
   for (const [user, { order_id: id, tickets }] of [['told', own], ['head', byStaff]]) await operator.must(user, 'POST', `admin/bookings/${id}/refunds`, { ticket_ids: [tickets[0].ticket_id] })
   await operator.must('head', 'POST', `admin/departures/${await operator.departure(7)}/cancel`, {})
   const { notices } = await poll(() => operator.must('told', 'GET', 'agency/notices'), (inbox) => inbox.notices.some(({ title_en: title }) => title.includes(last.reference)))
-  check("a kiosk hears of the operator's refund, and not of its own refund or void", notices.length === 2 && notices[1].title_en.includes(byStaff.reference) && notices[1].text_en.includes('goes back'), JSON.stringify(notices))
+  check("a kiosk hears of the operator's refund, and not of its own refund or void", notices.length === 2 && notices[1].title_en.includes(byStaff.reference) && notices[1].text_en.includes('was credited to the agency account'), JSON.stringify(notices))
 }
 
 async function revokedRole(check, operator) {
@@ -233,6 +233,9 @@ async function revokedRole(check, operator) {
 async function liveRefunds(check, operator, payers) {
   for (const [user, { order_id: id, tickets }, share] of payers) {
     const before = await operator.funds(user)
+    const paid = (await operator.must('head', 'GET', `admin/orders/${id}/timeline`)).entries.find(({ kind }) => kind === 'paid')
+    const [line] = (await operator.must('head', 'GET', `admin/bookings/${id}`)).money.history
+    check(`the timeline shows which payment came from ${user}'s funds`, paid.method === 'balance' && Math.abs(Date.parse(paid.at) - Date.parse(line.at)) < 1000, JSON.stringify([paid, line]))
     const credit = { ticket_ids: [tickets[0].ticket_id], as_credit: true }
     const refused = [await operator.call('head', 'POST', `admin/bookings/${id}/refunds`, credit), await operator.call('head', 'POST', `admin/orders/${id}/refunds`, { ...credit, reason: 'other' })]
     if (user === 'publisher') refused.push(await operator.call('buyer', 'POST', `bookings/${id}/refunds`, credit))
@@ -338,8 +341,13 @@ async function emails(check, operator, inbox) {
   check("the email of a move sends a kiosk's customer to the kiosk for a refund", text.includes('from Pier Kiosk') && !text.includes('ticket office'), text)
   const { journeys, money } = await operator.must('pier', 'GET', `admin/bookings/${sold.order_id}`)
   await operator.must('head', 'POST', `admin/bookings/${sold.order_id}/refunds`, { ticket_ids: journeys[0].legs[0].ticket_ids })
+  const due = async () => (await operator.must('head', 'GET', `admin/bookings/${sold.order_id}`)).money.due_at_counter.amount
+  const dues = [await due(), await operator.balance('pier').then(due)]
+  await operator.must('pier', 'POST', `admin/counter/orders/${sold.order_id}/payouts`, {})
+  check('the booking shows a refund as due until it is handed over', [...dues, await due()].join() === `${price},${price},0`, dues.join())
   const refund = await inbox.email(email, 3)
-  check('and so do that of the refund and the booking', refund.text.includes('from Pier Kiosk') && !refund.text.includes('Agency account') && money.reseller?.name === 'Pier Kiosk', refund.text)
+  check('its email holds before and after that', !refund.text.includes('Please collect'), refund.text)
+  check('the email of the refund and the booking name the kiosk', refund.text.includes('from Pier Kiosk') && !refund.text.includes('Agency account') && money.reseller?.name === 'Pier Kiosk', refund.text)
 }
 
 async function accounting(check, operator) {
@@ -369,8 +377,12 @@ async function openSale(check, operator) {
   check('nor can it erase its account', erased.body?.code === 'reseller_has_sales', erased.text)
   await operator.must('head', 'POST', `admin/orders/${mistake.order_id}/refunds`, { reason: 'other' })
   await operator.funds('shop')
+  const owing = await operator.call('head', 'DELETE', 'admin/agency/members/shop')
+  check('nor is one that owes a passenger a refund', owing.body?.code === 'reseller_has_sales', owing.text)
+  await operator.must('head', 'PUT', 'admin/resellers/shop', { commission_rate: 0, credit_limit: 0, active: false })
+  await operator.must('shop', 'POST', `admin/counter/orders/${mistake.order_id}/payouts`, {})
   const refunded = await operator.call('head', 'DELETE', 'admin/agency/members/shop')
-  check('one whose sales are all refunded is deleted', refunded.status === 204, refunded.text)
+  check('one whose sales are all refunded and handed over is deleted', refunded.status === 204, refunded.text)
   return sold
 }
 

@@ -67,7 +67,11 @@ result<void> check_no_open_sales(api::agency_cloud& all, account_id user) {
   auto const due = TRY(counter_dues(all.with.sales, [&](payout_view const& each) {
     return account_id{each.payment.high} == user;
   }));
-  return due.empty() ? result<void>{} : refuse(refusal_code::reseller_has_sales);
+  // Read last: a refund is owed to the passenger before it stops being due to the user.
+  auto const owed =
+      all.back.file.read([&](sql::connection& db) { return offices::total_owed(db, user); });
+  return due.empty() && owed == minor_units{} ? result<void>{}
+                                              : refuse(refusal_code::reseller_has_sales);
 }
 
 bool is_payer_deleted(api::agency_cloud& all, payment_id payment) {
@@ -83,7 +87,11 @@ std::optional<booking_seller> reseller_of(api::agency_cloud& all, account_id cus
       .name = member->contact.company.empty() ? member->username : member->contact.company,
       .orders = {}};
   for (auto const& each : postings_for(all, customer)) {
-    if (each.payout.empty()) out.orders.push_back(each.order);
+    if (each.payout.empty()) {
+      out.orders.push_back(each.order);
+    } else if (!each.is_owed()) {
+      out.handed_over = out.handed_over - each.amount;
+    }
   }
   if (out.orders.empty()) return std::nullopt;
   return out;

@@ -8,6 +8,7 @@
 #include "agency/service/open_sales.h"
 #include "platform/base/order_reference.h"
 #include "retail/payment/payment_counter.h"
+#include "sales/event/tender_names.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/payment_names.h"
 #include "server/common/place_class_text.h"
@@ -143,18 +144,35 @@ contract::BookingJourney booking_journey_json(public_context const& c,
   return out;
 }
 
-std::optional<contract::BookingSeller> booking_seller_json(request_context const& c,
-                                                           found_booking const& booking) {
+std::optional<agency::booking_seller> seller_of_booking(request_context const& c,
+                                                        found_booking const& booking) {
   auto const is_paid_in_person = std::ranges::any_of(booking.money, [](money_line const& line) {
     return line.what == money_move::paid && line.method == payment_method::counter;
   });
   if (!is_paid_in_person || c.agencies == nullptr) return std::nullopt;
-  auto const seller = agency::reseller_of(*c.agencies, booking.owner());
-  if (!seller) return std::nullopt;
+  return agency::reseller_of(*c.agencies, booking.owner());
+}
+
+contract::BookingSeller booking_seller_json(agency::booking_seller const& seller) {
   auto out = contract::BookingSeller();
-  out.name = seller->name;
-  for (auto const each : seller->orders) out.order_ids.emplace_back(to_text(each));
+  out.name = seller.name;
+  for (auto const each : seller.orders) out.order_ids.emplace_back(to_text(each));
   return out;
+}
+
+// A reseller's share is due until it is handed over, whether or not its funds have got it yet.
+minor_units due_in_person(booking_refunds const& refunds, agency::booking_seller const& seller) {
+  auto to_reseller = minor_units{};
+  auto to_counter = minor_units{};
+  for (auto const& each : refunds.shares) {
+    if (each.source.is_tender(kAgencyFundsCode)) {
+      to_reseller += each.amount;
+    } else if (each.source.method == payment_method::counter) {
+      to_counter += each.amount;
+    }
+  }
+  return std::max(to_reseller - seller.handed_over, minor_units{}) +
+         std::min(refunds.due_at_counter, to_counter);
 }
 
 contract::BookingMoney booking_money_json(request_context const& c, found_booking const& booking) {
@@ -171,14 +189,16 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
                              .fees = money(sums[money_move::fee]),
                              .discount = money(first.promo ? first.promo->discount : minor_units{}),
                              .history = contract::list_of(booking.money, line_json)};
+  auto const seller = seller_of_booking(c, booking);
   if (booking.refunds && !booking.refunds->shares.empty()) {
     out.refunded_to = refund_shares_json(c, booking.refunds->shares, first.money);
-    out.due_at_counter = money(booking.refunds->due_at_counter);
+    out.due_at_counter =
+        money(seller ? due_in_person(*booking.refunds, *seller) : booking.refunds->due_at_counter);
   }
   auto const unpaid = c.payments.unpaid_refunds_of(booking.orders);
   if (unpaid.delayed > minor_units{}) out.refund_delayed = money(unpaid.delayed);
   if (unpaid.held > minor_units{}) out.refund_held = money(unpaid.held);
-  out.reseller = booking_seller_json(c, booking);
+  if (seller) out.reseller = booking_seller_json(*seller);
   if (booking.no_credit) out.no_credit = true;
   return out;
 }

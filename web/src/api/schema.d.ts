@@ -10892,7 +10892,7 @@ export interface components {
         BookingMoney: {
             /** @description What a promo code took off the first order. Prices are after the discount. */
             discount: components["schemas"]["Money"];
-            /** @description The part of `refunded_to` that staff have yet to pay out. Absent with it. */
+            /** @description The part of `refunded_to` that staff or the `reseller` have yet to pay out. Absent with it. */
             due_at_counter?: components["schemas"]["Money"];
             fees: components["schemas"]["Money"];
             /** @description Oldest first. */

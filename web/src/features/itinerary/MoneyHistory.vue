@@ -7,7 +7,8 @@ import { clockTime, dayOf, dayText, money as moneyText } from '@/i18n/format'
 import { moneyLineName } from './moneyLineName'
 import { unpaidRefund } from './unpaidRefund'
 
-const { booking } = defineProps<{ booking: Booking }>()
+// The history has an agency's funds as `counter`. `fundsPaidAt` are the times of payments from a balance, where those are known.
+const { booking, fundsPaidAt } = defineProps<{ booking: Booking; fundsPaidAt?: string[] }>()
 const money = computed(() => booking.money)
 const unpaid = computed(() => unpaidRefund(booking))
 // The history counts a discount that the other tickets lost as a fee.
@@ -22,6 +23,13 @@ function labelOf(index: number): string {
   const isPart = what === 'fee' && total.amount >= 0 && before?.at === at && before.order_id === order_id && before.what !== 'fee'
   return isPart ? t(`order.${hasDiscounts.value ? 'feeOrDiscountOf' : 'feeOf'}.${before.what}`) : moneyLineName({ what, total })
 }
+
+function sourceOf(method: string, orderId: string | undefined, at: string): string {
+  if (method !== 'counter') return t(`statement.methods.${method}`)
+  const { reseller } = money.value
+  if (reseller?.order_ids.includes(orderId ?? '')) return reseller.name
+  return t(fundsPaidAt?.some((each) => Math.abs(Date.parse(each) - Date.parse(at)) < 1000) ? 'order.refundTo.agency' : 'statement.methods.counter')
+}
 </script>
 
 <template>
@@ -30,7 +38,7 @@ function labelOf(index: number): string {
       <dt>
         {{ labelOf(index) }}
         <span class="block text-sm text-muted">
-          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ method === 'counter' && money.reseller?.order_ids.includes(order_id ?? '') ? money.reseller.name : $t(`statement.methods.${method}`) }}</template>
+          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ sourceOf(method, order_id, at) }}</template>
         </span>
       </dt>
       <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText({ ...total, amount: Math.abs(total.amount) }) }}</dd>

@@ -99,3 +99,10 @@ it.each([[20, /¥20 is still due/], [0, /^$/]])('sends the passenger to the coun
   const view = page({ money: { ...refundedMoney, history, due_at_counter: yuan(due) } })
   expect(view.findAll('[role=status]').map((each) => each.text()).join('')).toMatch(text)
 })
+
+it('sends the passenger to the reseller for a refund that waits there', () => {
+  const refunded_to = [{ method: 'counter', tender: { code: 'agency.funds', name: '', name_en: '' }, amount: yuan(20) }]
+  const shown = page({ money: { ...refundedMoney, refunded_to, due_at_counter: yuan(20), reseller: { name: 'Pier Kiosk', order_ids: [] } } }).text()
+  expect(shown).toContain('¥20 is still due to you. Collect it from Pier Kiosk')
+  expect(shown).not.toContain('at a ticket office')
+})

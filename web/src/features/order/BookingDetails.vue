@@ -21,6 +21,7 @@ import BookingTickets from './BookingTickets.vue'
 import { endedOrderText } from './endedOrderText'
 import OrderCheckout from './OrderCheckout.vue'
 import { isUnpaid } from './orderLegs'
+import { dueTextKey } from './refundShare'
 import { useBooking } from './useBooking'
 
 const CardDetails = defineAsyncComponent(() => import('@/features/card/CardDetails.vue'))
@@ -67,7 +68,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
     <template v-if="booking">
       <BookingConfirmation :booking="booking" />
       <UiNotice v-if="endedText" tone="warn">{{ endedText }}</UiNotice>
-      <UiNotice v-if="dueAtCounter?.amount" tone="warn">{{ $t('order.counterDue', { amount: money(dueAtCounter), reference: booking.reference }) }}</UiNotice>
+      <UiNotice v-if="dueAtCounter?.amount" tone="warn">{{ $t(dueTextKey(booking.money), { amount: money(dueAtCounter), reference: booking.reference, name: booking.money.reseller?.name }) }}</UiNotice>
       <UiNotice v-if="booking.money.refund_delayed" tone="warn">{{ $t('order.unpaidRefund.delayed', { amount: money(booking.money.refund_delayed), reference: booking.reference }) }}</UiNotice>
       <UiNotice v-if="booking.money.refund_held" tone="warn">{{ $t('order.unpaidRefund.held', { amount: money(booking.money.refund_held) }) }}</UiNotice>
       <UiNotice v-if="hasCounterRefund" tone="warn">{{ $t('order.counterRefund', { reference: booking.reference }) }}</UiNotice>

@@ -36,7 +36,7 @@ const voucherAmounts = computed(() => {
       {{ pt(`voucher.${name}`) }}
       <span>{{ money({ ...first.total, amount }) }}</span>
     </p>
-    <RefundShares :shares="booking.money.refunded_to" :reseller="booking.money.reseller?.name" class="border-y border-line py-2" />
+    <RefundShares :shares="booking.money.refunded_to" :reseller="booking.money.reseller?.name" :is-collected="booking.money.due_at_counter?.amount === 0" class="border-y border-line py-2" />
     <dl class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2 [&>dd]:text-end [&>dt]:text-muted">
       <template v-if="!hasHistory">
         <dt>{{ $t('order.total') }}</dt>

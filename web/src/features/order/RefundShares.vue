@@ -3,7 +3,7 @@
 import { money } from '@/i18n/format'
 import { agencyFunds, agencyShare, shareName, type RefundShare } from './refundShare'
 
-defineProps<{ shares?: readonly RefundShare[]; reseller?: string }>()
+defineProps<{ shares?: readonly RefundShare[]; reseller?: string; isCollected?: boolean }>()
 </script>
 
 <template>
@@ -13,6 +13,6 @@ defineProps<{ shares?: readonly RefundShare[]; reseller?: string }>()
       <span class="min-w-0 wrap-anywhere text-muted">{{ reseller && share.tender?.code === agencyFunds ? $t('order.refundTo.reseller', { name: reseller }) : shareName(share, $t) }}</span>
       <span>{{ money(share.amount) }}</span>
     </p>
-    <p v-if="reseller && agencyShare(shares)" class="wrap-anywhere">{{ $t('order.refundTo.collect', { name: reseller }) }}</p>
+    <p v-if="reseller && agencyShare(shares)" class="wrap-anywhere">{{ $t(isCollected ? 'order.refundTo.collected' : 'order.refundTo.collect', { name: reseller }) }}</p>
   </div>
 </template>

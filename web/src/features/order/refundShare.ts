@@ -6,6 +6,12 @@ export type RefundShare = Schemas['RefundShare']
 export const agencyFunds = 'agency.funds'
 export const agencyShare = (shares?: readonly RefundShare[]) => shares?.find(({ tender }) => tender?.code === agencyFunds)
 
+// The key of the text that says where to collect what is due in person.
+export function dueTextKey({ reseller, refunded_to: shares = [] }: Schemas['BookingMoney']): string {
+  if (!reseller || !agencyShare(shares)) return 'order.counterDue'
+  return shares.some(({ tender }) => tender && tender.code !== agencyFunds) ? 'order.resellerOrCounterDue' : 'order.resellerDue'
+}
+
 // Where a part of a refund goes.
 export function shareName({ method, tender, voucher, unusable }: RefundShare, t: (key: string, values: Record<string, unknown>) => string): string {
   if (unusable) return t('order.refundTo.unusableVoucher', { start: voucher })

@@ -14,7 +14,7 @@ import { amountsText, tenderName } from './tenders'
 import { ignoreHeldEnter } from './useShortcuts'
 
 // `change` is that of the cash tendered for a dearer ticket.
-const { result, shares } = defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: string; shares?: RefundShare[] }>()
+const { result, shares } = defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money; alreadyDue?: string; shares?: RefundShare[]; reseller?: string }>()
 defineEmits<{ done: [] }>()
 const done = useTemplateRef<ComponentPublicInstance>('done')
 const printer = useTemplateRef('printer')
@@ -41,7 +41,7 @@ onMounted(() => done.value?.$el.focus())
       <span class="text-3xl font-semibold text-rail-deep" :data-amount="`back-${tender.code}`">{{ money(amount) }}</span>
     </p>
     <p v-for="(share, index) in automaticShares" :key="index" class="flex items-baseline justify-between gap-4">
-      <span>{{ $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
+      <span>{{ reseller && share.tender ? $t('c.resellers.collectsAt', { name: reseller }) : $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
       <span class="font-semibold">{{ money(share.amount) }}</span>
     </p>
     <p v-if="alreadyDue && hasPaidOut && !due" class="text-muted">{{ $t('c.counter.includesDue', { amount: alreadyDue }) }}</p>

@@ -97,8 +97,8 @@ defineExpose({ isBusy: computed(() => order.pending.value || order.isUncertain.v
 <template>
   <form ref="root" class="space-y-4" novalidate @submit.prevent="submit">
     <div class="space-y-4" :inert="order.isUncertain.value">
-      <PageSection :heading="$t('c.counter.card.sell')">
-        <div role="radiogroup" :aria-label="$t('c.counter.card.sell')" class="grid grid-cols-[repeat(auto-fill,minmax(15rem,1fr))] gap-2" @keydown.enter="pressInCards">
+      <PageSection :heading="$t(isReseller ? 'c.counter.card.kinds.pass' : 'c.counter.card.sell')">
+        <div role="radiogroup" :aria-label="$t(isReseller ? 'c.counter.card.kinds.pass' : 'c.counter.card.sell')" class="grid grid-cols-[repeat(auto-fill,minmax(15rem,1fr))] gap-2" @keydown.enter="pressInCards">
           <label v-for="card in cards" :key="card.code" class="relative rounded-lg border border-line-strong bg-white px-3 py-2 outline-offset-2 outline-rail has-checked:border-rail has-checked:bg-rail-soft has-checked:ring-1 has-checked:ring-rail has-focus:outline-2">
             <input v-model="code" type="radio" :name="group" :value="card.code" class="absolute inset-0 size-full cursor-pointer opacity-0" />
             <span class="flex items-baseline justify-between gap-3 font-semibold">

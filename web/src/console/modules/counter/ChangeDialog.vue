@@ -114,6 +114,7 @@ function close() {
         :result="result"
         :is-resumed="isResumed"
         :shares="confirmed?.refunded_to"
+        :reseller="booking.money.reseller?.name"
         :already-due="alreadyDue"
         :tendered="tender?.amount"
         :change="tender?.amount ? tender.change : undefined"
@@ -134,7 +135,7 @@ function close() {
       <UiNotice v-if="lacksShift" tone="warn">{{ $t('c.counter.needsShift') }}</UiNotice>
       <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap items-end justify-end gap-2">
-        <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" class="me-auto w-full" :class="{ 'sm:w-80': !isExtras }" />
+        <QuoteSummary v-if="quote" :quote="quote" :reseller="booking.money.reseller?.name" :already-due="alreadyDue" class="me-auto w-full" :class="{ 'sm:w-80': !isExtras }" />
         <UiButton @click="close">{{ $t('c.ui.cancel') }}</UiButton>
         <UiButton ref="submit" type="submit" variant="primary" :disabled="!quote || lacksShift" :aria-busy="pending || quoted.pending">
           {{ $t(isExtras ? 'c.counter.extras.confirm' : 'c.counter.confirmChange') }} <KeyHint name="Enter" />

@@ -62,7 +62,7 @@ useShortcuts({ F2: newSale, F3: find, F9: () => sellsCards.value && newCardSale(
     <template #actions>
       <UiButton v-if="canSell" aria-keyshortcuts="F2" @click="newSale">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
       <UiButton v-if="access.may('searchOrders')" aria-keyshortcuts="F3" @click="find">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
-      <UiButton v-if="sellsCards" aria-keyshortcuts="F9" @click="newCardSale">{{ $t('c.counter.card.sell') }} <KeyHint name="F9" /></UiButton>
+      <UiButton v-if="sellsCards" aria-keyshortcuts="F9" @click="newCardSale">{{ $t(access.isReseller ? 'c.counter.card.kinds.pass' : 'c.counter.card.sell') }} <KeyHint name="F9" /></UiButton>
       <UiButton v-if="shift.data && access.may('transferCash')" @click="dialog = 'transfer'">{{ $t('c.counter.transfer.title') }}</UiButton>
       <UiButton v-if="shift.data" aria-keyshortcuts="F10" @click="closeShift">{{ $t('c.counter.shift.close') }} <KeyHint name="F10" /></UiButton>
     </template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import type { Quote } from '@/api/types'
-import { shareName } from '@/features/order/refundShare'
+import { agencyFunds, shareName } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
 
-defineProps<{ quote: Quote; alreadyDue?: string }>()
+defineProps<{ quote: Quote; alreadyDue?: string; reseller?: string }>()
+const access = useAccessStore()
 </script>
 
 <template>
@@ -25,7 +27,7 @@ defineProps<{ quote: Quote; alreadyDue?: string }>()
     <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
     <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
     <template v-for="(share, index) in quote.refunded_to" :key="index">
-      <dt class="ps-4 wrap-anywhere text-muted">{{ shareName(share, $t) }}</dt>
+      <dt class="ps-4 wrap-anywhere text-muted">{{ reseller && share.tender?.code === agencyFunds && !access.isReseller ? $t('c.resellers.collectsAt', { name: reseller }) : shareName(share, $t) }}</dt>
       <dd>{{ money(share.amount) }}</dd>
     </template>
     <template v-if="alreadyDue">

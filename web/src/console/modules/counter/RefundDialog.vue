@@ -55,7 +55,7 @@ function close() {
 
 <template>
   <UiDialog :heading="$t(ofCard ? 'c.counter.card.refundOf' : 'c.counter.refundOf', { reference: booking.reference })" @close="close">
-    <AfterSaleResult v-if="result" :text="$t(asCredit ? 'c.counter.voucher.refunded' : ofCard ? 'c.counter.card.refunded' : 'c.counter.refunded')" :result="result" :is-resumed="isResumed" :shares="confirmed?.refunded_to" :already-due="alreadyDue" @done="close">
+    <AfterSaleResult v-if="result" :text="$t(asCredit ? 'c.counter.voucher.refunded' : ofCard ? 'c.counter.card.refunded' : 'c.counter.refunded')" :result="result" :is-resumed="isResumed" :shares="confirmed?.refunded_to" :reseller="booking.money.reseller?.name" :already-due="alreadyDue" @done="close">
       <VoucherHandover v-if="asCredit && result.order.refunded_as_credit" :order-id="result.order.order_id" />
     </AfterSaleResult>
     <form v-else class="space-y-4" @submit.prevent="confirm" @keydown="ignoreHeldEnter">
@@ -64,7 +64,7 @@ function close() {
       <p v-else class="text-muted">{{ $t('c.counter.noUnused') }}</p>
       <CheckField v-if="offersCredit" v-model="asCredit" :label="pt('refund.asCredit')" :inert="isUncertain" />
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />
-      <QuoteSummary v-if="quote" :quote="quote" :already-due="alreadyDue" />
+      <QuoteSummary v-if="quote" :quote="quote" :reseller="booking.money.reseller?.name" :already-due="alreadyDue" />
       <p v-if="!quote?.refunded_to" class="text-sm text-muted">
         {{ $t(asCredit ? 'c.counter.voucher.creditWay' : 'c.counter.refundWay') }}
         <template v-if="!asCredit && orderSum(booking, 'paid_by_voucher')">{{ $t('c.counter.voucher.backToVoucher') }}</template>

@@ -65,5 +65,5 @@ const moreActions = computed(() => [
   <UiButton v-if="can.refund" @click="$emit('open', { kind: 'refund' })">{{ $t(cardOrder(booking) ? 'c.counter.card.refund' : 'c.orders.refund') }}</UiButton>
   <ActionMenu v-if="ticketed.length" :label="$t('c.orders.more')" :actions="moreActions" />
   <TakeCashDialog v-if="dialog?.kind === 'cash'" :order="dialog.order" @done="close($t('c.orders.cash.done'))" @close="dialog = undefined" />
-  <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" @done="close($t(cardOrder(booking) ? 'c.counter.card.refunded' : 'c.orders.waiver.done'))" @close="dialog = undefined" />
+  <WaiverDialog v-if="dialog?.kind === 'waiver'" :order="dialog.order" :no-credit="booking.money.no_credit" :reseller="booking.money.reseller?.name" @done="close($t(cardOrder(booking) ? 'c.counter.card.refunded' : 'c.orders.waiver.done'))" @close="dialog = undefined" />
 </template>

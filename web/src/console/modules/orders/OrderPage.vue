@@ -64,7 +64,7 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
         </div>
         <div class="min-w-0 space-y-4">
           <OrderSummary :booking="data" :timeline="timeline?.data" @changed="version++" />
-          <BookingHistory :booking="data" />
+          <BookingHistory :booking="data" :entries="timeline?.data?.entries" />
           <OrderTimeline v-if="timeline" :timeline="timeline" :reseller="cash?.reseller?.name" :references="data.orders.map(({ reference }) => reference)" />
         </div>
       </div>

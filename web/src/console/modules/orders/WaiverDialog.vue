@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { Order, Ticket, Waiver } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
+import { agencyShare } from '@/features/order/refundShare'
 import RefundShares from '@/features/order/RefundShares.vue'
 import TicketChoice from '@/features/ticket/TicketChoice.vue'
 import { money } from '@/i18n/format'
@@ -19,7 +20,7 @@ import MoneyField from '../../ui/MoneyField.vue'
 import { ordersApi } from './api'
 import { waiverReasons } from './waiverReasons'
 
-const { order } = defineProps<{ order: Order }>()
+const { order } = defineProps<{ order: Order; noCredit?: boolean; reseller?: string }>()
 const emit = defineEmits<{ done: [refunded: Order]; close: [] }>()
 
 const { t } = useI18n()
@@ -88,11 +89,12 @@ watch(request, () => (problem.value = undefined))
         {{ $t('c.orders.waiver.tripAhead') }}
         <CheckField v-model="isEndConfirmed" :label="$t('c.orders.waiver.endTickets')" />
       </UiNotice>
-      <CheckField v-if="store.settings?.vouchers" v-model="asCredit" :label="$t('c.orders.waiver.asCredit')" :hint="$t('c.orders.waiver.creditHint')" />
+      <CheckField v-if="store.settings?.vouchers && !noCredit" v-model="asCredit" :label="$t('c.orders.waiver.asCredit')" :hint="$t('c.orders.waiver.creditHint')" />
     </div>
     <div v-if="isComplete && !quote.problem" class="space-y-1" aria-live="polite">
       <p v-if="toReturn" class="text-lg font-semibold">{{ $t('c.orders.waiver.sum', { amount: money(toReturn) }) }}</p>
       <RefundShares :shares="quoted?.refunded_to" />
+      <p v-if="reseller && agencyShare(quoted?.refunded_to)" class="text-sm wrap-anywhere">{{ $t('c.resellers.collectsAt', { name: reseller }) }}</p>
     </div>
   </FormDialog>
 </template>

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Schemas } from '@/api/types'
 import { serviceTitle } from '@/features/journey/serviceTitle'
-import { money } from '@/i18n/format'
+import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useFormat } from '../../composables/useFormat'
 import { useList } from '../../composables/useList'
@@ -26,9 +26,11 @@ const list = useList({
 })
 
 const tripText = ({ order: { tickets: [first] } }: Sale) => (first ? `${serviceTitle(first)} · ${placeName(first.from)} – ${placeName(first.to)}` : t('c.counter.card.kinds.pass'))
+const dateText = ({ order: { tickets: [first] } }: Sale) => (first?.departs_at ? `${dayText(dayOf(first.departs_at))} ${clockTime(first.departs_at)}` : '')
 const columns = computed((): Column<Sale>[] => [
   { id: 'reference', header: t('c.resellers.booking') },
   { id: 'sold_at', header: t('c.resellers.time'), text: (row) => format.dateTime(row.sold_at), secondary: true },
+  { id: 'date', header: t('c.resellers.travelDate'), text: dateText, secondary: true },
   { id: 'trip', header: t('c.counter.trip'), text: tripText, secondary: true },
   { id: 'status', header: t('c.resellers.status') },
   { id: 'paid', header: t('c.resellers.amount'), text: (row) => money(row.paid), numeric: true },
