@@ -140,6 +140,18 @@ TEST_F(lasting_rights, a_code_comes_back_from_several_orders_that_have_lost_its_
   EXPECT_EQ(code_uses(), 0U);
 }
 
+TEST_F(lasting_rights, a_code_that_a_void_gave_back_is_taken_again_by_a_new_route) {
+  sell_with_single_use_code({leg(0, 0, 2)});
+  operate(cancel_departure{.departure = kFirst, .replacements = {}, .keeps_tickets = true});
+  ASSERT_EQ(ask(void_sale{id(1), account_id{99}, instant::max()}), "ok");
+  restart();
+  EXPECT_EQ(code_uses(), 0U);
+  cost_of(reroute(1, 2, leg(3, 0, 2)));
+  EXPECT_EQ(code_uses(), 1U);
+  operate(cancel_departure{kNoon, {}});
+  EXPECT_EQ(code_uses(), 0U);
+}
+
 TEST_F(lasting_rights, a_code_stays_used_while_a_ticket_has_its_discount) {
   sell_with_single_use_code({leg(0, 0, 2), leg(2, 0, 2)});
   operate(cancel_departure{kFirst, {}});
