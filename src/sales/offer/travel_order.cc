@@ -36,7 +36,10 @@ result<void> check_travel_order(timetable const& schedule, std::span<leg_request
                     .from = each.from,
                     .to = each.to});
   }
-  for (auto i = std::size_t{1}; i < legs.size(); ++i) TRY(check_leg_follows(schedule, legs, i));
+  for (auto i = std::size_t{1}; i < legs.size(); ++i) {
+    if (sold_gap(legs[i], legs[i - 1]) >= milliseconds{0})
+      TRY(check_leg_follows(schedule, legs, i));
+  }
   return {};
 }
 

@@ -16,7 +16,7 @@ namespace chepiao {
 result<void> check_leg_follows(timetable const&, std::span<journey_leg const>, std::size_t leg);
 
 // For a seller on the agency channel, where the engine takes legs in any order because a PNR lists
-// its segments as they were entered. A departure that does not run is left to the engine.
+// its segments as they were entered. Departures that overlap or do not run are left to the engine.
 result<void> check_travel_order(timetable const&, std::span<leg_request const>);
 
 }  // namespace chepiao
