@@ -34,7 +34,7 @@ enum class shape : std::uint8_t {
   office,
   passengers,
   amount,
-  surcharge,
+  amount_or_zero,
   code,
   segment,
   contact,
@@ -55,6 +55,8 @@ constexpr auto kPnr = parameter{"pnr", shape::pnr};
 constexpr auto kPassengers = parameter{"passengers", shape::passengers};
 constexpr auto kTypesOfTrain = parameter{"trainTypes", shape::train_types, false};
 constexpr auto kMaxFare = parameter{"maxFare", shape::amount, false};
+// A change or a discounted ticket may be free.
+constexpr auto kMostToPay = parameter{"maxFare", shape::amount_or_zero, false};
 constexpr auto kProduct = parameter{"product", shape::code, false};
 // Which of the user's offices does it.
 constexpr auto kOffice = parameter{"office", shape::office, false};
@@ -87,12 +89,12 @@ constexpr auto kChange = std::array{kPnr,
                                     kProduct,
                                     parameter{"passengers", shape::passengers, false},
                                     parameter{"segment", shape::segment, false},
-                                    parameter{"maxFare", shape::surcharge, false},
+                                    kMostToPay,
                                     kOffice};
 constexpr auto kOfBooking = std::array{kPnr, kOffice};
 constexpr auto kCancel = std::array{kPnr, parameter{"refund", shape::flag, false}, kOffice};
 constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
-constexpr auto kTicket = std::array{kPnr, kMaxFare, kOffice};
+constexpr auto kTicket = std::array{kPnr, kMostToPay, kOffice};
 constexpr auto kAuthorize = std::array{kPnr, parameter{"office", shape::office}};
 
 std::span<parameter const> parameters_of(agency::task_type type) {
@@ -139,7 +141,7 @@ bool fits(shape wanted, std::string_view text) {
       return agency::office_no::parse(text).has_value();
     case shape::amount:
       return offices::amount_in(text) > agency::fine_units{};
-    case shape::surcharge:
+    case shape::amount_or_zero:
       return offices::amount_in(text) >= agency::fine_units{};
     case shape::train_types:
       return std::ranges::all_of(text, [](char c) { return is_upper(c) || c == '0'; });
@@ -201,7 +203,7 @@ void note(task_parameters& order, parameter const& which, std::string_view text)
     order.pnr = agency::locator::parse_rail(text);
   } else if (which.is == shape::office && !which.is_needed) {
     order.office = agency::office_no::parse(text);
-  } else if (which.is == shape::amount || which.is == shape::surcharge) {
+  } else if (which.is == shape::amount || which.is == shape::amount_or_zero) {
     order.fare_most = offices::amount_in(text);
   }
 }

@@ -150,6 +150,7 @@ TEST(agencies, say_by_number_why_not) {
   EXPECT_EQ(code("/api/task_status", R"({"task_id":"T999"})"), "40401");
   EXPECT_EQ(code("/api/issue_ticket", R"({"pnr":"KQ7F3M","maxFare":"500"})"), "42201");
   EXPECT_EQ(code("/api/issue_ticket", R"({"pnr":"KQ7F3M"})"), "40001");  // at any price?
+  EXPECT_EQ(code("/api/issue_ticket", R"({"pnr":"KQ7F3M","maxFare":"0.00"})"), "0");
   auto const admin = std::string{"/api/v1/admin/agency"};
   h.told("PUT", admin + "/members/wei", R"({"types":["query_av"]})", h.chief);
   EXPECT_EQ(code("/api/cancel_pnr", R"({"pnr":"KQ7F3M"})"), "40301");
