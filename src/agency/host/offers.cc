@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "agency/host/journey_line.h"
+#include "catalog/fare/fare_names.h"
 #include "catalog/fare/passenger_types.h"
 #include "catalog/fare/refusals.h"
 #include "platform/base/enum_table.h"
@@ -117,8 +118,10 @@ void add_extra_and_type_lines(turn const& t,
     out.data["extras"].as_array().push_back(extra_json(t, each));
   }
   for (auto const& each : t.with.prices.categories) {
-    out.lines.push_back(fmt::format("   SSR PTC  {:<12} {}%  {}", upper_case(each.name.code),
-                                    each.percent, each.name.name_zh));
+    // What a built-in type pays may depend on the train, the class and the stations.
+    auto const share = passenger_by_name(each.name.code) ? "" : fmt::format("{}%", each.percent);
+    out.lines.push_back(fmt::format("   SSR PTC  {:<12} {:<4} {}", upper_case(each.name.code),
+                                    share, each.name.name_zh));
   }
 }
 
