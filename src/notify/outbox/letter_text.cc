@@ -1,6 +1,7 @@
 #include "notify/outbox/letter_text.h"
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,15 @@ namespace chepiao::outbound {
 namespace {
 
 constexpr auto kSender = std::string_view{"sender"};
+// The only fact that keeps its lines, each as a paragraph.
+constexpr auto kDetails = std::string_view{"{details}"};
+
+void add_lines(email_content& to, std::string const& text) {
+  auto lines = std::istringstream{text};
+  for (auto line = std::string{}; std::getline(lines, line);) {
+    if (!line.empty()) to.blocks.push_back({.text = line});
+  }
+}
 
 std::string fact_name(std::string_view placeholder) {
   return std::string{placeholder.substr(placeholder.starts_with('#') ? 1 : 0)};
@@ -135,7 +145,11 @@ letter_text text_of(letter const& about,
   auto content = about.content.value_or(email_content{});
   auto const append = [&](std::vector<paragraph> const& paragraphs) {
     for (auto const& p : paragraphs) {
-      content.blocks.push_back({p.is, fill(p.text), fill(p.target)});
+      if (p.text == kDetails) {
+        add_lines(content, fill(p.text));
+      } else {
+        content.blocks.push_back({p.is, fill(p.text), fill(p.target)});
+      }
     }
   };
   if (!about.content) {

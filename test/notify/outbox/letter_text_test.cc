@@ -56,6 +56,14 @@ TEST(letter, takes_facts_for_text) {
   EXPECT_FALSE(text.html.contains("<Rail>"));
 }
 
+TEST(letter, gives_each_line_of_an_agency_notice_a_paragraph) {
+  auto about = some_letter(letter_kind::agency_notice);
+  about.facts["details"] = "G1 <late>\n\nG3 cancelled";
+  auto const html = text_of(about, "Rail").html;
+  EXPECT_TRUE(html.contains("<p>G1 &lt;late&gt;</p>")) << html;
+  EXPECT_TRUE(html.contains("<p>G3 cancelled</p>")) << html;
+}
+
 TEST(letter, takes_rewordings_for_text) {
   auto wording = operator_wording{};
   wording.texts(language::de) = {{"email.greeting", "[Hallo](https://other.example)"},
