@@ -215,6 +215,17 @@ std::vector<leg_facts> cancelled_trains_of_copy(booking_update const& update) {
   return out;
 }
 
+// Of a waitlist request, or of a watch job's hold whose departure is cancelled.
+headline unticketed_end_headline(draft const& d, order_news const& news) {
+  auto const values = text_map{{"reference", d.reference()}};
+  if (!d.update.order(news.order).waits_for) {
+    return {d.say("email.subject.cancelled"), d.say("email.news.hold_cancelled", values)};
+  }
+  return {d.say("email.subject.waitlist_ended"),
+          news.is_disrupted ? d.say("email.news.waitlist_cancelled", values)
+                            : d.say("email.news.waitlist_ended", values)};
+}
+
 headline headline_for(draft const& d, order_news const& news) {
   auto const reference = d.reference();
   if (!cancelled_trains_of_copy(d.update).empty()) {
@@ -243,9 +254,7 @@ headline headline_for(draft const& d, order_news const& news) {
       return {d.say("email.subject.seats_found"),
               d.say("email.news.seats_found", {{"reference", reference}})};
     case letter_kind::waitlist_ended:
-      return {d.say("email.subject.waitlist_ended"),
-              news.is_disrupted ? d.say("email.news.waitlist_cancelled", {{"reference", reference}})
-                                : d.say("email.news.waitlist_ended", {{"reference", reference}})};
+      return unticketed_end_headline(d, news);
     case letter_kind::money_returned:
       return {d.say("email.subject.payment_returned", {{"amount", d.money(news.amount)}}),
               d.say(ended_with_its_departure(d.update.order(news.order))

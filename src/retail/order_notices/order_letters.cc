@@ -19,6 +19,7 @@
 #include "retail/order_notices/order_news.h"
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
+#include "retail/watch/watch_order.h"
 #include "retail/watch/watch_party.h"
 #include "sales/read_model/agency_funding.h"
 #include "sales/read_model/begun_payments.h"
@@ -368,6 +369,10 @@ bool order_letters::impl::is_worth_a_letter(order_news const& news,
   }
   if (outbound::is_train_change(news.kind)) {
     return is_still_affected(news, order);
+  }
+  // Its owner was asked by email to pay.
+  if (auto const job = job_of_order(order.order); job && news.is_disrupted) {
+    if (auto const found = with.jobs.find(*job)) return found->account == order.account;
   }
   return news.kind != letter_kind::waitlist_ended ||
          (order.waits_for && order.returned > minor_units{});
