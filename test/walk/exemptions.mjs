@@ -57,7 +57,7 @@ export const exemptions = [
   },
   {
     rule: "An extra comes along at the price that was paid for it, which on a divided ticket is that part's share.",
-    checks: [floor, floorAfterDisruption],
+    checks: [floor, floorAfterDisruption, rest],
     margin: ({ given, request }) => request.kind === 'change' && sum(given, (ticket) => extrasPrice(ticket.extras) - extrasPriceOf(ticket, ticket.extras)),
   },
   {

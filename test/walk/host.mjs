@@ -68,8 +68,11 @@ export const canBeTyped = ({ kind, given, body }) => !body.as_credit && !body.le
 function afterSaleEntries(shown, { kind, given, rides, body }) {
   const segmentOf = ({ id }) => shown.journeys.find((each) => each.ticket_ids.includes(id)).segment
   const personOf = ({ who }) => shown.names.findIndex((name) => name[0] === who) + 1
+  // The extras of a service that is ridden more than once are listed in the order of travel.
+  const position = (ticket, code) => shown.journeys.filter(({ train, extras }) => train === ticket.service
+    && extras.some((each) => each.code === code && each.passenger[0] === ticket.who)).findIndex((each) => each.ticket_ids.includes(ticket.id))
   const drop = (ticket, code) => shown.elements.filter(({ text }) => text.startsWith('SSR XTRA')
-    && text.endsWith(` ${ticket.service} ${code.toUpperCase()}/P${personOf(ticket)}`)).map(({ number }) => number)
+    && text.endsWith(` ${ticket.service} ${code.toUpperCase()}/P${personOf(ticket)}`))[position(ticket, code)].number
   const dropped = (isDropped) => {
     const numbers = given.flatMap((ticket) => ticket.extras.filter(isDropped).flatMap((code) => drop(ticket, code)))
     return numbers.length > 0 ? [`XE${numbers.join('/')}`] : []

@@ -45,7 +45,7 @@ async function report(stage, failure, seed, { script, out, replays }) {
 async function runJob(options, job) {
   const { first, last, jobs, steps, script, keepGoing } = options
   const [stage, coverage] = [new Stage(), new Coverage()]
-  const result = { passed: 0, failed: 0, seconds: 0, kinds: [], counts: coverage.counts }
+  const result = { passed: 0, failed: 0, seconds: 0, kinds: [], seeds: [], counts: coverage.counts }
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1))
   process.once('exit', () => stage.close())
   try {
@@ -55,6 +55,7 @@ async function runJob(options, job) {
       const failures = await walk(stage, script ? scriptedSteps(script) : randomSteps(seed, steps), { keepGoing, observer: coverage })
       result.seconds += (performance.now() - start) / 1000
       ++result[failures.length > 0 ? 'failed' : 'passed']
+      if (failures.length > 0 && !script) result.seeds.push(seed)
       for (const failure of failures) {
         if (!result.kinds.includes(failure.kind)) await report(stage, failure, seed, options)
         result.kinds.push(failure.kind)
@@ -68,7 +69,7 @@ async function runJob(options, job) {
 
 function forkJob(job) {
   const child = fork(fileURLToPath(import.meta.url), process.argv.slice(2), { env: { ...process.env, WALK_JOB: job } })
-  let result = { passed: 0, failed: 1, seconds: 0, kinds: ['A job ended without a result'], counts: {} }
+  let result = { passed: 0, failed: 1, seconds: 0, kinds: ['A job ended without a result'], seeds: [], counts: {} }
   child.on('message', (message) => (result = message))
   return once(child, 'close').then(() => result)
 }
@@ -87,6 +88,8 @@ if (process.env.WALK_JOB) {
   if (!options.script) console.log(`${coverage}\n${steps} steps, ${Math.round(steps / total('seconds'))} a second in each job`)
   const kinds = results.flatMap((result) => result.kinds)
   for (const kind of new Set(kinds)) console.log(`${kinds.filter((each) => each === kind).length} x ${kind}`)
+  const seeds = results.flatMap((result) => result.seeds)
+  if (seeds.length > 0) console.log(`Seeds that failed: ${seeds.join(' ')}`)
   console.log(`${total('passed')} passed, ${total('failed')} failed`)
   process.exitCode = total('failed') > 0 ? 1 : 0
 }

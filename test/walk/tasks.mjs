@@ -19,9 +19,11 @@ export async function enrolTerminal(stage) {
 async function terminalCall({ stage }, target, fields) {
   const body = JSON.stringify(fields)
   let answer
-  // After a restore the server refuses the times of its first ten seconds with 42901. A clock that is ahead waits less.
+  // After a restore the server refuses the times of its first ten seconds with 42901. A clock that is ahead waits less,
+  // but more than ten seconds ahead of the server's is refused.
   await until('the server to take signed calls', async () => {
-    const headers = signedHeaders({ ...stage.terminal, target, body, id: randomUUID(), time: Math.floor(stage.clock.now() / 1000) + 9 })
+    const serverTime = Date.parse((await stage.http.call('GET', '/healthz')).headers.date) / 1000
+    const headers = signedHeaders({ ...stage.terminal, target, body, id: randomUUID(), time: serverTime + 9 })
     answer = await stage.http.call('POST', target, { body, headers })
     return answer.body?.code !== 42901
   })

@@ -95,7 +95,7 @@ export async function walk(stage, steps, { keepGoing, observer } = {}) {
   const [script, failures] = [[], []]
   for (const step of steps(world)) {
     script.push(step)
-    const failure = await take(world, step, observer).catch((error) => ({ kind: `The step completes (${step.op})`, text: error.stack, isFatal: true }))
+    const failure = await take(world, step, observer).catch((error) => ({ kind: `The step completes (${step.op})`, text: `${error.stack}\n${stage.server.log.slice(-2000)}`, isFatal: true }))
     if (!failure) continue
     failures.push({ ...failure, booking: failure.booking?.id, script: [...script] })
     if (!keepGoing || failure.isFatal) break
