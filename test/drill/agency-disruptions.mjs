@@ -86,7 +86,7 @@ async function owners(check, { agency, clock, mail }) {
   for (const each of [pnr, other]) await agency.told('PUT', `${admin}/offices/${office}/pnrs/${each}`, { owner: 'carl' })
   for (const platform of ['6', '7']) await agency.dispatch(X1, 'platform', { station: 'AAA', platform })
   const email = await until('the email', () => mail.emailsTo(address).find(({ subject }) => subject.includes('PNR')))
-  check('the new owner is emailed of both PNRs', email.text.includes('7 站台') && email.text.includes('/agency/disruptions') && [pnr, other].every((each) => `${email.subject} ${email.text}`.includes(each)), `${email.subject}: ${email.text}`)
+  check('the new owner is emailed of both PNRs', email.text.match(/7 站台/g).length >= 2 && email.text.includes('/agency/disruptions') && [pnr, other].every((each) => `${email.subject} ${email.text}`.includes(each)), `${email.subject}: ${email.text}`)
   check('the former owner is told nothing', (await agency.disruptions(pnr)).length === 0)
 
   await agency.told('DELETE', `${admin}/offices/${office}/users/carl`)

@@ -37,7 +37,7 @@ std::string page_of_email(bureau::pending_email const& due, notice_text const& w
   return is_of_one_task ? "tasks/" + api::cloud::text_of(due.newest.task) : "notifications";
 }
 
-// The titles of the disruptions before the newest that the email also stands for.
+// The disruptions before the newest that the email also stands for, a line for each.
 std::string other_disruptions(api::agency_cloud& all,
                               bureau::pending_email const& due,
                               bool is_chinese) {
@@ -46,7 +46,12 @@ std::string other_disruptions(api::agency_cloud& all,
   auto const others = all.tasks.disruptions().list(
       due.user, "", {.before = *newest, .limit = std::min(due.notices - 1, kOtherDisruptionsMax)});
   auto out = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
-  for (auto const& each : others.rows) out += "\n" + (is_chinese ? each.title_zh : each.title_en);
+  for (auto const& each : others.rows) {
+    auto text = is_chinese ? each.text_zh : each.text_en;
+    std::ranges::replace(text, '\n', ' ');
+    out += is_chinese ? "\n" + each.title_zh + "。" : "\n" + each.title_en + ". ";
+    out += text;
+  }
   return out;
 }
 
