@@ -108,6 +108,14 @@ void add_fare_line(turn const& t, fare_key const& key, fare_offer const& offer, 
                                                              {"product", offer.fare->name.code}});
 }
 
+// "50%", or "VAR" for a built-in type whose price depends on the train or the class.
+std::string share_text(tariff const& prices, passenger_category const& category) {
+  auto const type = passenger_by_name(category.name.code);
+  if (type && std::ranges::count(prices.rules, *type, &passenger_rule::type) > 0) return "VAR";
+  auto const rate = std::ranges::find(prices.passengers, type, &passenger_rate::type);
+  return fmt::format("{}%", rate == prices.passengers.end() ? category.percent : rate->percent);
+}
+
 void add_extra_and_type_lines(turn const& t,
                               std::map<std::string, extra_offer> const& extras,
                               page& out) {
@@ -118,10 +126,8 @@ void add_extra_and_type_lines(turn const& t,
     out.data["extras"].as_array().push_back(extra_json(t, each));
   }
   for (auto const& each : t.with.prices.categories) {
-    // What a built-in type pays may depend on the train, the class and the stations.
-    auto const share = passenger_by_name(each.name.code) ? "" : fmt::format("{}%", each.percent);
     out.lines.push_back(fmt::format("   SSR PTC  {:<12} {:<4} {}", upper_case(each.name.code),
-                                    share, each.name.name_zh));
+                                    share_text(t.with.prices, each), each.name.name_zh));
   }
 }
 

@@ -35,7 +35,7 @@ TEST(host_offers, list_the_fares_and_extras_of_the_agency_channel) {
   auto const text = office.type(host_desk::kWang, "FD:1").text;
   EXPECT_THAT(text, testing::AllOf(HasSubstr("160.00  FB:TRADE"), HasSubstr("SSR XTRA BIKE"),
                                    HasSubstr("SSR PTC  SENIOR       60%"),
-                                   HasSubstr("SSR PTC  CHILD             儿童")));
+                                   HasSubstr("SSR PTC  CHILD        50%")));
 }
 
 TEST(host_offers, tell_sold_out_from_late_and_cancelled) {

@@ -23,7 +23,7 @@ product = [
   { code = "bike", kind = "extra", category = "bicycle", amount = 900, capacity = 1 },
 ])",
                                        "products.toml");
-  world.prices.categories = {{.name = {"child", "儿童", "Child"}, .percent = 50},
+  world.prices.categories = {{.name = {"child", "儿童", "Child"}},
                              {.name = {"senior", "长者", "Senior"}, .percent = 60}};
   world.products.bind(world.schedule, world.prices);
   return world;
