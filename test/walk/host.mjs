@@ -72,7 +72,7 @@ function afterSaleEntries(shown, { kind, given, rides, body }) {
   const position = (ticket, code) => shown.journeys.filter(({ train, extras }) => train === ticket.service
     && extras.some((each) => each.code === code && each.passenger[0] === ticket.who)).findIndex((each) => each.ticket_ids.includes(ticket.id))
   const drop = (ticket, code) => shown.elements.filter(({ text }) => text.startsWith('SSR XTRA')
-    && text.endsWith(` ${ticket.service} ${code.toUpperCase()}/P${personOf(ticket)}`))[position(ticket, code)].number
+    && text.endsWith(` ${ticket.service} ${code.toUpperCase()}/P${personOf(ticket)}`))[position(ticket, code)]?.number ?? []
   const dropped = (isDropped) => {
     const numbers = given.flatMap((ticket) => ticket.extras.filter(isDropped).flatMap((code) => drop(ticket, code)))
     return numbers.length > 0 ? [`XE${numbers.join('/')}`] : []
