@@ -47,6 +47,11 @@ class Clients(ServerTest):
             )
             self.assertEqual({header: sent.headers[header] for header in signed}, signed)
 
+    def test_a_cancellation_may_refund(self):
+        self.defaults[CANCEL] = ACCEPTED
+        self.client.cancel_pnr("KQ7F3M", refund=True)
+        self.assertEqual(self.sent(CANCEL), [{"pnr": "KQ7F3M", "refund": True}])
+
     def test_options(self):
         self.defaults[CANCEL] = ACCEPTED
         self.client.cancel_pnr("KQ7F3M", terminals=[1, "2"], for_each=True, callback_url="https://a.example/cb")

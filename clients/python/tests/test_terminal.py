@@ -109,8 +109,9 @@ class Terminals(ServerTest):
     def test_only_what_the_program_handles_is_declared(self):
         self.run_terminal(book_pnr=print)
         self.run_terminal(book_pnr=print, change_ticket=print, booking_options=True)
+        self.run_terminal(cancel_pnr=print, refund_pnr=True)
         features = [each.get("features") for each in self.sent(REGISTER)]
-        self.assertEqual(features, [None, ["booking_options", "change_ticket"]])
+        self.assertEqual(features, [None, ["booking_options", "change_ticket"], ["refund_pnr"]])
 
     def test_a_change_reports_its_surcharge_also_after_an_older_server_refused_the_features(self):
         self.replies[REGISTER] = [refused(40001)]

@@ -82,9 +82,9 @@ class Client:
         """Removes passengers from a booking."""
         return self._submit("cancel_passenger", {"pnr": pnr, "passengers": passengers}, options)
 
-    def cancel_pnr(self, pnr: str, **options: Unpack[TaskOptions]) -> TaskStatus:
-        """Cancels a booking."""
-        return self._submit("cancel_pnr", {"pnr": pnr}, options)
+    def cancel_pnr(self, pnr: str, *, refund: bool = False, **options: Unpack[TaskOptions]) -> TaskStatus:
+        """Cancels a booking. A train's issued tickets need `refund`, which returns their fares less the fees."""
+        return self._submit("cancel_pnr", {"pnr": pnr, "refund": True} if refund else {"pnr": pnr}, options)
 
     def issue_ticket(
         self, pnr: str, max_fare: str | float | Decimal | None = None, **options: Unpack[TaskOptions]

@@ -94,6 +94,7 @@ class Terminal:
         verify: Mapping[str, Operation] | None = None,
         screenshot: Screenshot | None = None,
         booking_options: bool = False,
+        refund_pnr: bool = False,
         **operations: Operation,
     ) -> None:
         """Works until `stop`, Ctrl-C or SIGTERM. Pass one function per operation, such as `book_pnr=book`.
@@ -107,14 +108,18 @@ class Terminal:
         `screenshot` returns PNG or JPEG bytes, or text. During a task it is called on another thread.
 
         Set `booking_options` if `book_pnr` honours a train's `product`, `promoCode`, and passengers' `type` and
-        `extras`. Otherwise the terminal gets no booking that has them.
+        `extras`. Otherwise the terminal gets no booking that has them. Likewise, set `refund_pnr` if `cancel_pnr`
+        honours `refund`.
         """
         verify = verify or {}
         _check_names(operations, READS + WRITES)
         _check_names(verify, WRITES)
-        features = ["booking_options"] if booking_options else []
-        if "change_ticket" in operations:
-            features.append("change_ticket")
+        supported = {
+            "booking_options": booking_options,
+            "change_ticket": "change_ticket" in operations,
+            "refund_pnr": refund_pnr,
+        }
+        features = [name for name, is_supported in supported.items() if is_supported]
         try:
             with locked_folder(self._folder), self._stopped_by_signals(), suppress(Stopped):
                 self._sign_in()
