@@ -78,7 +78,7 @@ result<void> pay_or_withdraw(turn const& t, pnr const& saved, order_id change) {
 template <typename Change>
 answer quote_change(turn const& t, Change request) {
   auto const cost = cost_of(t.with, std::move(request));
-  if (!cost) return no(cost.error());
+  if (!cost) return refuse_after_sale(cost.error());
   t.work().quoted = quoted_of(t, *cost);
   auto out = cost_page(t, *cost);
   out.lines.emplace_back(">TRI:D");
@@ -96,7 +96,7 @@ answer do_change(turn const& t, Change request) {
   auto const name = t.name_of("TRI", to_text(new_order));  // the key only refers to it
   auto const key = command_key(name, meaning_of_change(t.work()));
   auto const done = submit(t.with, key, std::move(request));
-  if (!done) return no(done.error());
+  if (!done) return refuse_after_sale(done.error());
   if (auto const paid = pay_or_withdraw(t, saved, done->order.order); !paid) {
     return no(paid.error());
   }

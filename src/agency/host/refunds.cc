@@ -46,7 +46,7 @@ asked<std::optional<quote_view>> give_back(turn const& t,
   auto const done =
       submit(t.with, command_key(t.name_of(verb, meaning), meaning), std::move(wanted));
   if (done && t.with.after_refund) t.with.after_refund();
-  if (!done) return no(done.error());
+  if (!done) return refuse_after_sale(done.error());
   return cost ? std::optional{*cost} : std::nullopt;
 }
 

@@ -293,7 +293,7 @@ answer refund(turn const& t, std::string_view argument) {
   }
   if (what->is_meant) return refunded_page(t, *what);
   auto const cost = cost_of(t.with, refund_of(*what->booking.saved, what->tickets));
-  if (!cost) return no(cost.error());
+  if (!cost) return refuse_after_sale(cost.error());
   return cost_page(t, *cost, fmt::format(">TRFD:{}/D", argument));
 }
 

@@ -200,4 +200,8 @@ std::unexpected<trouble> no(refusal const& why) {
       .en = row.text_en}};
 }
 
+std::unexpected<trouble> refuse_after_sale(refusal const& why) {
+  return no(why.code == refusal_code::unknown_order ? refusal{refusal_code::departed} : why);
+}
+
 }  // namespace chepiao::host

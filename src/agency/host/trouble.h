@@ -79,5 +79,7 @@ std::unexpected<trouble> no(why_not, std::string_view detail = {});
 // The same with the texts of a more exact reason.
 std::unexpected<trouble> no(why_not, refusal_row const& reason, std::string_view detail = {});
 std::unexpected<trouble> no(refusal const&);
+// For a refund or change of issued tickets. The engine forgets their order once it is travelled.
+std::unexpected<trouble> refuse_after_sale(refusal const&);
 
 }  // namespace chepiao::host
