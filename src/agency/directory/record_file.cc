@@ -113,7 +113,7 @@ store_definition directory_store() {
                 record_file{folder, directory_key(keys), time, random,
                             std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
           },
-      .additive_migrations = {{6, 10}, {7, 10}, {8, 10}, {9, 10}},
+      .additive_migrations = {{6, 11}, {7, 11}, {8, 11}, {9, 11}, {10, 11}},
       .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
       .encrypted = {{"offices", "contact", "'offices.contact'", office},
                     {"office_grants", "remark", "'office_grants.remark'", account_xor_office,

@@ -49,6 +49,19 @@ TEST(store_list, declares_every_blob_column_as_encrypted_or_plain) {
   }
 }
 
+TEST(store_list, leads_every_additive_migration_to_the_current_version) {
+  auto const folder = test::temporary_folder{};
+  auto files = system_io{};
+  auto random = test::seeded_rng{1};
+  upgrade_databases(folder.path(), create_keys(files, random, folder.path() / "identity.key"));
+  for (auto const& store : all_stores()) {
+    for (auto const& step : store.additive_migrations) {
+      auto db = sql::connection{folder.path() / store.name};
+      EXPECT_EQ(std::to_string(step.to), db.query_text("PRAGMA user_version")) << store.name;
+    }
+  }
+}
+
 TEST(store_list, gives_every_table_an_age_limit_or_a_reason_for_none) {
   auto const folder = test::temporary_folder{};
   auto files = system_io{};
