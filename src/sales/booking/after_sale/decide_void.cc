@@ -29,7 +29,7 @@ bool is_untouched_sale(book const& b, std::uint32_t slot) {
   return true;
 }
 
-event refund_of_void(book const& b, order_row const& o, account_id staff) {
+event refund_of_void(book const& b, order_row const& o, account_id staff, std::string code) {
   auto const in_full = [&](auto refund) {
     refund.amount = b.total(o);
     refund.cause = refund_cause::waived;
@@ -37,9 +37,10 @@ event refund_of_void(book const& b, order_row const& o, account_id staff) {
     refund.reason = waiver_reason::sales_staff_error;
     return event{std::move(refund)};
   };
-  return o.tickets == 0
-             ? in_full(card_refunded{.order = o.id})
-             : in_full(tickets_refunded{.order = o.id, .tickets = ticket_indices(all_tickets(o))});
+  return o.tickets == 0 ? in_full(card_refunded{.order = o.id})
+                        : in_full(tickets_refunded{.order = o.id,
+                                                   .tickets = ticket_indices(all_tickets(o)),
+                                                   .returned_code = std::move(code)});
 }
 
 }  // namespace
@@ -68,11 +69,13 @@ result<outcome> decide(book const& b, sale const& s, void_sale const& asked, ins
                                             .ticket = ticket,
                                             .staff = asked.staff});
   }
+  // Tickets can be rebooked after a cancellation, so their refund records that the code is back.
+  auto const code = promo ? promo->code : "";
   out.events.emplace_back(sale_voided{.order = o.id,
                                       .account = b.owner(o),
                                       .staff = asked.staff,
-                                      .promo_code = promo ? promo->code : ""});
-  out.events.push_back(refund_of_void(b, o, asked.staff));
+                                      .promo_code = o.tickets == 0 ? code : ""});
+  out.events.push_back(refund_of_void(b, o, asked.staff, code));
   // What an agency's funds paid stays due until they are credited.
   for (auto const id : b.payments().funders_of(o.id)) {
     if (auto const& paid = *b.payments().find(id);

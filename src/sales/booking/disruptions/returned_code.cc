@@ -22,7 +22,8 @@ std::string code_to_return(book const& b,
                            std::uint32_t slot,
                            ticket_set const& refunded) {
   auto const use = booking_code(b, slot, /*is_returned=*/false);
-  if (!use) return {};
+  // A void of format 3 gave the use back without marking the booking.
+  if (!use || b.promos().uses_by(use->code, b.owner(b.order(slot))) == 0) return {};
   auto is_cancelled = false;
   for (auto const& plan : booking_plans(b, s, slot)) {
     for (auto const& journey : plan) {

@@ -32,7 +32,6 @@ void book::apply(tender_corrected const& e, instant) {
 void book::apply(sale_voided const& e, instant) {
   if (!e.promo_code.empty()) {
     promos_.release(e.promo_code, e.account);
-    supplements_[existing(e.order)].has_returned_code = true;
   }
 }
 
