@@ -143,6 +143,10 @@ async function ownStepsAndFees(check, { agency, clock }) {
   const held = await agency.hold(clock.date(9))
   await agency.told('POST', `/api/v1/admin/orders/${(await agency.orders())[0].order_id}/payments`, { method: 'counter' })
   check('a held PNR that the counter tickets is announced', (await agency.latest(held, 'paid_at_counter')).details.bookingStatus === 'ticketed')
+  const byVoucher = await agency.hold(clock.date(9))
+  const { code } = await agency.told('POST', '/api/v1/admin/vouchers', { amount: 50_000, reason: 'Goodwill' })
+  await agency.told('POST', `/api/v1/admin/counter/orders/${(await agency.orders())[0].order_id}/vouchers`, { code })
+  check('also if a voucher pays for it', (await agency.latest(byVoucher, 'paid_at_counter')).details.bookingStatus === 'ticketed')
 }
 
 async function manyAcrossKills(check, scene) {

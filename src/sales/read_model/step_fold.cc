@@ -1,5 +1,6 @@
 #include "sales/read_model/step_fold.h"
 
+#include <algorithm>
 #include <optional>
 #include <variant>
 
@@ -21,6 +22,13 @@ account_id cashier_of(record const& decided, order_id order) {
     }
   }
   return {};
+}
+
+bool redeems_voucher_at_counter(record const& decided) {
+  return command_channel(decided) == sales_channel::counter &&
+         std::ranges::any_of(decided.events, [](event const& each) {
+           return std::holds_alternative<voucher_redeemed>(each);
+         });
 }
 
 }  // namespace
@@ -80,7 +88,8 @@ void step_fold::on(record const&, order_expired const& e) {
 }
 
 void step_fold::on(record const& decided, order_ticketed const& e) {
-  if (auto const staff = cashier_of(decided, e.order); staff != account_id{}) {
+  auto const staff = cashier_of(decided, e.order);
+  if (staff != account_id{} || redeems_voucher_at_counter(decided)) {
     add(decided, {.kind = step_kind::paid_at_counter, .order = e.order, .staff = staff});
   }
 }
