@@ -38,7 +38,10 @@ struct party_ticket {
   bool is_gone = false;
   bool is_changed = false;
   bool is_compensated = false;
+  order_id order{};
   std::size_t index = 0;
+
+  ticket_id id() const { return {order, static_cast<std::uint8_t>(index)}; }
 };
 
 std::vector<party_ticket> party_tickets(stored_order const& order,
@@ -51,6 +54,7 @@ std::vector<party_ticket> party_tickets(stored_order const& order,
                    .is_gone = (order.refunded >> i & 1U) != 0,
                    .is_changed = (order.changed >> i & 1U) != 0,
                    .is_compensated = (listed_tickets(order.compensated) >> i & 1U) != 0,
+                   .order = order.order,
                    .index = i});
   }
   return out;
@@ -153,6 +157,21 @@ std::optional<std::vector<party_ticket>> affected_tickets(disruption const& what
   return tickets;
 }
 
+// The event of an exchange names only the tickets of its first order.
+std::vector<party_ticket> exchanged_in_other_orders(disruption const& what,
+                                                    stored_booking const& booking,
+                                                    std::span<passenger_id const> only) {
+  auto out = std::vector<party_ticket>{};
+  auto const made = std::ranges::find(booking.orders, what.other, &stored_order::order);
+  if (made == booking.orders.end() || !made->replaces) return out;
+  for (auto const& order : booking.orders) {
+    for (auto const& each : party_tickets(order, only)) {
+      if (has_ticket(made->replaces->others, each.id())) out.push_back(each);
+    }
+  }
+  return out;
+}
+
 // A change that is not paid for yet has replaced nothing.
 party_status status_in_booking(stored_order const& order) {
   switch (order.status) {
@@ -184,8 +203,8 @@ bool is_about_running(disruption_kind kind) {
   return kind >= disruption_kind::schedule_changed && kind <= disruption_kind::compensation_due;
 }
 
-void add_concerned(disruption_report& report, order_id order, party_ticket const& ticket) {
-  report.tickets.push_back({order, static_cast<std::uint8_t>(ticket.index)});
+void add_concerned(disruption_report& report, party_ticket const& ticket) {
+  report.tickets.push_back(ticket.id());
   if (std::ranges::count(report.passengers, ticket.held->passenger) == 0) {
     report.passengers.push_back(ticket.held->passenger);
   }
@@ -199,7 +218,7 @@ void add_riders(disruption_report& report,
                 std::span<passenger_id const> only) {
   auto delay = seconds{0};
   for (auto const& each : affected) {
-    add_concerned(report, report.event.order, each);
+    add_concerned(report, each);
     delay = std::max(delay, each.route->status.arrival_delay);
   }
   auto const is_due = report.event.kind == disruption_kind::compensation_due && delay > seconds{0};
@@ -211,7 +230,7 @@ void add_riders(disruption_report& report,
       travelling.push_back(each.held->passenger);
       if (is_due && order.order != report.event.order &&
           each.route->status.arrival_delay >= delay) {
-        add_concerned(report, order.order, each);
+        add_concerned(report, each);
       }
     }
   }
@@ -322,19 +341,21 @@ std::optional<disruption_report> report_disruption(disruption const& what,
                                .legs = {},
                                .paid = paid_for_change(what, booking)};
   if (what.kind == disruption_kind::fee_returned) out.event.tickets = tickets_with_fee(*order);
-  auto const affected = affected_tickets(out.event, *order, only);
-  if (!affected) return std::nullopt;
+  auto const own = affected_tickets(out.event, *order, only);
+  auto affected = exchanged_in_other_orders(what, booking, only);
+  if (!own && affected.empty()) return std::nullopt;
+  if (own) affected.insert(affected.begin(), own->begin(), own->end());
   if (order->tickets.empty()) out.affected = waited_for_legs(*order);
   out.passengers = named_passengers(out.event, booking);
   auto const is_outside = [&](passenger_id who) { return std::ranges::count(only, who) == 0; };
   if (!only.empty() && (out.passengers.empty() || std::erase_if(out.passengers, is_outside) > 0)) {
     out.event.amount = out.paid = {};
   }
-  for (auto const& each : *affected) {
+  for (auto const& each : affected) {
     add_party_leg(out.affected, each);
-    if (out.event.tickets != 0) add_concerned(out, what.order, each);
+    if (out.event.tickets != 0) add_concerned(out, each);
   }
-  if (is_about_running(what.kind)) add_riders(out, booking, *affected, only);
+  if (is_about_running(what.kind)) add_riders(out, booking, affected, only);
   for (auto const& each : booking.orders) add_current_state(out, each, only);
   out.refunded_to = refund_destinations(out.event, booking);
   out.fee_free = fee_free_legs(out, booking, only);

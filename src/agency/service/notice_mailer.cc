@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <exception>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <utility>
 #include <vector>
@@ -40,19 +41,13 @@ std::string page_of_email(bureau::pending_email const& due, notice_text const& w
 // The disruptions before the newest that the email also stands for, a line for each.
 std::string other_disruptions(api::agency_cloud& all,
                               bureau::pending_email const& due,
-                              bool is_chinese) {
+                              bool is_chinese,
+                              std::size_t room) {
   auto const newest = api::cloud::number_in(due.newest.subject);
   if (due.newest.kind != bureau::notice_kind::disruption || due.notices < 2 || !newest) return {};
   auto const others = all.tasks.disruptions().list(
       due.user, "", {.before = *newest, .limit = std::min(due.notices - 1, kOtherDisruptionsMax)});
-  auto out = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
-  for (auto const& each : others.rows) {
-    auto text = is_chinese ? each.text_zh : each.text_en;
-    std::ranges::replace(text, '\n', ' ');
-    out += is_chinese ? "\n" + each.title_zh + "。" : "\n" + each.title_en + ". ";
-    out += text;
-  }
-  return out;
+  return earlier_disruptions_text(others.rows, is_chinese, room);
 }
 
 // Nothing if there is nobody to write to, or nothing to say any more.
@@ -70,12 +65,15 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
   }
   auto const is_chinese = profile->speaks == outbound::language::zh;
   auto const page = page_of_email(due, *words);
-  auto const details =
-      (is_chinese ? words->text_zh : words->text_en) + other_disruptions(all, due, is_chinese);
+  auto const& title = is_chinese ? words->title_zh : words->title_en;
+  auto details = is_chinese ? words->text_zh : words->text_en;
+  if (details.size() > outbound::kLetterFactBytesMax) details = title;  // the link has the rest
+  details +=
+      other_disruptions(all, due, is_chinese, outbound::kLetterFactBytesMax - details.size());
   auto out = outbound::letter{.to = profile->email,
                               .in = is_chinese ? language::zh : language::en,
                               .kind = outbound::letter_kind::agency_notice,
-                              .facts = {{"title", is_chinese ? words->title_zh : words->title_en},
+                              .facts = {{"title", title},
                                         {"details", details},
                                         {"link", all.with.site.get() + "/agency/" + page}}};
   if (due.notices > 1) {
@@ -84,11 +82,14 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
   return out;
 }
 
-// False: the outbox cannot take it now. An address that it rejects will never work.
+// False: the outbox cannot take it now. An email that it finds invalid will never work.
 bool hand_to_outbox(outbound::letter_box& outbox, outbound::letter email) {
   auto const posted =
       await_result<void>([&](auto done) { outbox.post(std::move(email), std::move(done)); });
-  return posted || posted.error().code == refusal_code::invalid_field;
+  if (posted || posted.error().code != refusal_code::invalid_field) return posted.has_value();
+  report_failure("emailing agency notices",
+                 std::invalid_argument{"the email has an invalid " + posted.error().field});
+  return true;
 }
 
 // Whether more may be due.
@@ -113,6 +114,22 @@ bool send_email_batch(api::agency_cloud& all) {
 }
 
 }  // namespace
+
+std::string earlier_disruptions_text(std::span<bureau::disruption_row const> rows,
+                                     bool is_chinese,
+                                     std::size_t bytes_max) {
+  auto titles = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
+  auto full = titles;
+  for (auto const& each : rows) {
+    auto const line = "\n" + (is_chinese ? each.title_zh : each.title_en);
+    auto text = is_chinese ? "。" + each.text_zh : ". " + each.text_en;
+    std::ranges::replace(text, '\n', ' ');
+    titles += line;
+    full += line + text;
+  }
+  if (full.size() <= bytes_max) return full;
+  return titles.size() <= bytes_max ? titles : "";
+}
 
 milliseconds send_notice_emails(api::agency_cloud& all) {
   try {

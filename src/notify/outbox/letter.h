@@ -80,6 +80,7 @@ inline constexpr auto kAttachmentFact = "attachment";
 inline constexpr auto kAttachmentTypeFact = "attachment_type";
 inline constexpr auto kAttachmentNameFact = "attachment_name";
 constexpr auto kAttachmentBytesMax = std::uint32_t{4} << 20U;
+constexpr auto kLetterFactBytesMax = std::size_t{8192};  // of any other fact
 // The optional facts of files that are rendered when the email is sent: the booking whose calendar
 // file is attached, and whether its tickets are too.
 inline constexpr auto kFilesOfFact = "files_of";

@@ -30,7 +30,6 @@
 namespace chepiao::outbound {
 namespace {
 
-constexpr auto kFactBytesMax = std::size_t{8192};
 constexpr auto kRequestsMax = std::size_t{8192};
 constexpr auto kPageLettersMax = std::size_t{200};
 constexpr auto kRetryDelays = backoff_schedule::exponential(seconds{15}, 4, std::chrono::hours{4});
@@ -58,7 +57,7 @@ result<void> check_letter(letter const& about) {
     return refuse(refusal_code::invalid_field, std::move(*missing));
   }
   for (auto const& [name, fact] : about.facts) {
-    if (fact.size() > (name == kAttachmentFact ? kAttachmentBytesMax : kFactBytesMax)) {
+    if (fact.size() > (name == kAttachmentFact ? kAttachmentBytesMax : kLetterFactBytesMax)) {
       return refuse(refusal_code::invalid_field, name);
     }
   }

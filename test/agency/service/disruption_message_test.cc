@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "agency/service/notice_mailer.h"
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
 #include "sales/event/tender_names.h"
@@ -75,6 +76,34 @@ TEST_F(disrupted_party, that_was_split_hears_only_of_its_own_tickets) {
   auto const told = message(refund, std::array{passenger_id{2}}).value();
   EXPECT_EQ(told.text_en, "No valid ticket or seat is left.");
   EXPECT_THAT(message(refund).value().text_en, HasSubstr("200.00"));
+}
+
+TEST_F(disrupted_party, that_was_split_hears_of_a_move_of_tickets_from_several_orders) {
+  auto second = order_;
+  second.order = {7, 2};
+  auto moved = order_;
+  moved.order = {7, 3};
+  moved.replaces = exchange{.order = kSoldOrder, .tickets = {0}, .others = {{second.order, 0b10}}};
+  auto move = event_of(disruption_kind::moved);
+  move.order = kSoldOrder;
+  move.tickets = 0b1;
+  move.other = moved.order;
+  auto const booking = stored_booking{.orders = {order_, second, moved}, .money = {}};
+  auto const report = report_disruption(move, booking, std::array{passenger_id{2}}).value();
+  EXPECT_EQ(report.tickets, (std::vector<ticket_id>{{second.order, 1}}));
+  EXPECT_EQ(report_disruption(move, booking, {}).value().tickets.size(), 2U);
+}
+
+TEST(disruption_digest, falls_back_to_titles_and_then_to_nothing_to_fit_an_email) {
+  auto row = bureau::disruption_row{};
+  row.title_en = "Moved";
+  row.text_en = "G1\nG3";
+  auto const rows = std::array{row, row};
+  auto const full = std::string{"\n\nBefore this:\nMoved. G1 G3\nMoved. G1 G3"};
+  EXPECT_EQ(earlier_disruptions_text(rows, false, full.size()), full);
+  EXPECT_EQ(earlier_disruptions_text(rows, false, full.size() - 1),
+            "\n\nBefore this:\nMoved\nMoved");
+  EXPECT_EQ(earlier_disruptions_text(rows, false, 10), "");
 }
 
 TEST_F(disrupted_party, hears_whose_ticket_was_refunded_on_which_train) {
