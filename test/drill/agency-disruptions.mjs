@@ -221,7 +221,7 @@ async function compensation(check, scene) {
   check('to the task that paid', paid.details.refundedTo.agency === '200.00' && funds[0].task_id === task && funds[0].remark === pnr, JSON.stringify([paid, funds]))
   check('then no free refund is offered', wasFree && !await isFree() && due.details.feeFree && !paid.details.feeFree)
   check('nor by the order or the journey', wasFreeInApi === 'true,true' && await isFreeInApi() === 'false,false', `${wasFreeInApi} ${await isFreeInApi()}`)
-  const late = [await agency.host(`TRFD:CN/${pnr}`), await agency.host(`TRFD:CN/${pnr}/D`)]
+  const late = [await agency.type(`TRFD:CN/${pnr}`, agency.user), await agency.type(`TRFD:CN/${pnr}/D`, agency.user)]
   check('a refund after the trip is refused as too late', late.every(({ code }) => code === 'departed'), JSON.stringify(late))
   check('once each', events(await agency.disruptions(pnr)) === 'delayed,compensation_due,compensation_paid' && (await agency.host('QT')).data.queues.RE === before + 2)
 }
