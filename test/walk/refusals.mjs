@@ -1,6 +1,6 @@
 // The refusals that a well-formed request can get, each with what the tally must show for it to be true.
 import { channels } from './channels.mjs'
-import { connectionMinutes, fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
+import { fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
 import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.mjs'
 
 const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
@@ -11,8 +11,7 @@ const withoutLaps = (party) => (party.some((person) => !person.lap && person.typ
 const noSeats = someRide((tally, ride, { party, via }) => !tally.hasSeats(ride, withoutLaps(party), channels[via].isCounter))
 const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
 // A connection that only a delay makes possible is not sold.
-const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides)
-  || rides.some((ride, i) => i > 0 && tally.scheduled(ride, ride.from) - tally.scheduled(rides[i - 1], rides[i - 1].to) < connectionMinutes * minute)
+const isOutOfOrder = ({ tally }, { rides }) => !tally.connects(rides) || !tally.connectsAsScheduled(rides)
 const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => !tally.carries(ride))
 const isOfPastDay = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => ride.day < tally.today && (kind === 'extras' || tally.hasLeft(ride)))
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)

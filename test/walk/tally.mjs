@@ -58,6 +58,8 @@ export class Tally {
   isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
   connects = (rides) => rides.every((ride, i) => i === 0
     || this.departs(ride) - this.arrives(rides[i - 1]) >= (runOf(ride) === runOf(rides[i - 1]) || ride.isContinuation ? 0 : connectionMinutes * minute))
+  connectsAsScheduled = (rides) => rides.every((ride, i) => i === 0
+    || this.scheduled(ride, ride.from) - this.scheduled(rides[i - 1], rides[i - 1].to) >= connectionMinutes * minute)
 
   runs(ride) {
     const cut = this.cuts.get(runOf(ride))

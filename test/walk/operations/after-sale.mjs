@@ -84,7 +84,8 @@ async function possibleRoutes({ tally, call, leg }, journey, path, user) {
   const isUsable = (ride) => tally.isOnSale(ride) && tally.hasSeats(ride, party) && tally.hasExtras(ride, party)
     && !journey.rides.some((booked) => runOf(booked) === runOf(ride))
   const possible = []
-  for (const route of tally.routes(journey.from.code, journey.to.code, journey.rides[0].day).filter((each) => each.every(isUsable))) {
+  // A search proposes no connection that only an early or late coach makes possible.
+  for (const route of tally.routes(journey.from.code, journey.to.code, journey.rides[0].day).filter((each) => each.every(isUsable) && tally.connectsAsScheduled(each))) {
     const { answer } = await attempt(call(user, 'POST', `${path}/change-quotes`, { ticket_ids: ids(journey.tickets), legs: route.map(leg) }))
     if (answer) possible.push(route)
   }
