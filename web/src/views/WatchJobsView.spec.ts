@@ -23,6 +23,7 @@ it.each([
   expect(view.find('article [role=status]').text()).toBe(status)
   expect(view.find('article a, article button').text()).toBe(action)
   expect(/Pay ¥553 by .*ABCD2345/.test(view.text())).toBe(action === 'Pay now')
+  expect(view.text().includes('will not book again')).toBe(status === 'Not paid in time')
 })
 
 it('names who is left after a partial order, and the trains that are late or cancelled', async () => {

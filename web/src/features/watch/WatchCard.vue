@@ -41,6 +41,7 @@ const looks = { attention: 'bg-warn-soft text-warn', good: 'bg-rail-soft text-ra
 const state = computed(() => jobStateOf(job))
 const orderId = computed(() => (['INIT', 'PAID'].includes(state.value.name) ? job.waitlist_order_id : (job.order_id ?? job.waitlist_order_id)))
 const mustPay = computed(() => state.value.name === 'RESERVED' || state.value.name === 'INIT')
+const hasLapsed = computed(() => job.status === 'ORDERED' && ['CANCELLED', 'EXPIRED', 'REFUNDED'].includes(state.value.name))
 const days = computed(() => {
   const [first = '', last = first] = [job.wish.dates[0], job.wish.dates.at(-1)]
   return first === last ? dayText(first) : `${dayText(first)} – ${dayText(last)}`
@@ -99,6 +100,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
         {{ $t(cancelled ? 'watch.cancelled' : 'watch.late', { service, day: dayText(date), minutes }) }}
       </span>
     </UiNotice>
+    <UiNotice v-if="hasLapsed" tone="info" class="mt-3">{{ $t('watch.lapsed') }}</UiNotice>
     <WatchParty :job="job" class="mt-3" />
     <ul class="mt-3 space-y-1 text-sm">
       <li v-for="{ last: each, times } in news" :key="each.at + each.what" class="flex gap-3">
