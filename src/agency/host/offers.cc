@@ -112,8 +112,7 @@ void add_fare_line(turn const& t, fare_key const& key, fare_offer const& offer, 
 std::string share_text(tariff const& prices, passenger_category const& category) {
   auto const type = passenger_by_name(category.name.code);
   if (type && std::ranges::count(prices.rules, *type, &passenger_rule::type) > 0) return "VAR";
-  auto const rate = std::ranges::find(prices.passengers, type, &passenger_rate::type);
-  return fmt::format("{}%", rate == prices.passengers.end() ? category.percent : rate->percent);
+  return fmt::format("{}%", category.percent);
 }
 
 void add_extra_and_type_lines(turn const& t,
@@ -125,7 +124,7 @@ void add_extra_and_type_lines(turn const& t,
                                     each.extra->name.name_zh));
     out.data["extras"].as_array().push_back(extra_json(t, each));
   }
-  for (auto const& each : t.with.prices.categories) {
+  for (auto const& each : offered_passenger_types(t.with.prices)) {
     out.lines.push_back(fmt::format("   SSR PTC  {:<12} {:<4} {}", upper_case(each.name.code),
                                     share_text(t.with.prices, each), each.name.name_zh));
   }
