@@ -11,6 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "agency/service/cloud.h"
 #include "agency/service/notice_text.h"
 #include "agency/service/numbers.h"
@@ -28,7 +30,7 @@ namespace {
 constexpr auto kEmailsPerRun = std::size_t{100};
 constexpr auto kEmailInterval = std::chrono::minutes{5};  // for one user and kind
 constexpr auto kEmailStaleAfter = std::chrono::days{1};
-constexpr auto kOtherDisruptionsMax = std::uint64_t{20};
+constexpr auto kOtherDisruptionsMax = std::uint64_t{100};
 
 std::string page_of_email(bureau::pending_email const& due, notice_text const& words) {
   if (due.newest.kind == bureau::notice_kind::disruption) {
@@ -47,7 +49,7 @@ std::string other_disruptions(api::agency_cloud& all,
   if (due.newest.kind != bureau::notice_kind::disruption || due.notices < 2 || !newest) return {};
   auto const others = all.tasks.disruptions().list(
       due.user, "", {.before = *newest, .limit = std::min(due.notices - 1, kOtherDisruptionsMax)});
-  return earlier_disruptions_text(others.rows, is_chinese, room);
+  return earlier_disruptions_text(others.rows, due.notices - 1, is_chinese, room);
 }
 
 // Nothing if there is nobody to write to, or nothing to say any more.
@@ -116,19 +118,27 @@ bool send_email_batch(api::agency_cloud& all) {
 }  // namespace
 
 std::string earlier_disruptions_text(std::span<bureau::disruption_row const> rows,
+                                     std::uint64_t count,
                                      bool is_chinese,
                                      std::size_t bytes_max) {
-  auto titles = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
-  auto full = titles;
-  for (auto const& each : rows) {
-    auto const line = "\n" + (is_chinese ? each.title_zh : each.title_en);
-    auto text = is_chinese ? "。" + each.text_zh : ". " + each.text_en;
-    std::ranges::replace(text, '\n', ' ');
-    titles += line;
-    full += line + text;
+  auto const text_of = [&](std::size_t shown, bool with_texts) {
+    auto out = std::string{is_chinese ? "\n\n此前的变动：" : "\n\nBefore this:"};
+    for (auto const& each : rows.first(shown)) {
+      auto text = is_chinese ? "。" + each.text_zh : ". " + each.text_en;
+      std::ranges::replace(text, '\n', ' ');
+      out += "\n" + (is_chinese ? each.title_zh : each.title_en) + (with_texts ? text : "");
+    }
+    if (shown < count) {
+      out += is_chinese ? fmt::format("\n另有 {} 条未列出，请点击下方链接查看。", count - shown)
+                        : fmt::format("\n{} more are only under the link below.", count - shown);
+    }
+    return out;
+  };
+  if (auto full = text_of(rows.size(), true); full.size() <= bytes_max) return full;
+  for (auto shown = rows.size() + 1; shown-- > 0;) {
+    if (auto titles = text_of(shown, false); titles.size() <= bytes_max) return titles;
   }
-  if (full.size() <= bytes_max) return full;
-  return titles.size() <= bytes_max ? titles : "";
+  return {};
 }
 
 milliseconds send_notice_emails(api::agency_cloud& all) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 
@@ -13,9 +14,10 @@ struct agency_cloud;
 
 namespace chepiao::agency {
 
-// What an email adds about the other disruptions that it stands for: their texts, or only their
-// titles, or nothing, whichever fits.
+// What an email adds about the `count` other disruptions that it stands for, of which these are the
+// newest: their texts, or as many titles as fit, and how many it leaves out.
 std::string earlier_disruptions_text(std::span<bureau::disruption_row const>,
+                                     std::uint64_t count,
                                      bool is_chinese,
                                      std::size_t bytes_max);
 

@@ -94,16 +94,19 @@ TEST_F(disrupted_party, that_was_split_hears_of_a_move_of_tickets_from_several_o
   EXPECT_EQ(report_disruption(move, booking, {}).value().tickets.size(), 2U);
 }
 
-TEST(disruption_digest, falls_back_to_titles_and_then_to_nothing_to_fit_an_email) {
+TEST(disruption_digest, fits_an_email_and_counts_what_it_leaves_out) {
   auto row = bureau::disruption_row{};
   row.title_en = "Moved";
   row.text_en = "G1\nG3";
-  auto const rows = std::array{row, row};
+  auto const rows = std::vector(20, row);
+  auto const two = std::span{rows}.first(2);
   auto const full = std::string{"\n\nBefore this:\nMoved. G1 G3\nMoved. G1 G3"};
-  EXPECT_EQ(earlier_disruptions_text(rows, false, full.size()), full);
-  EXPECT_EQ(earlier_disruptions_text(rows, false, full.size() - 1),
+  EXPECT_EQ(earlier_disruptions_text(two, 2, false, full.size()), full);
+  EXPECT_EQ(earlier_disruptions_text(two, 2, false, full.size() - 1),
             "\n\nBefore this:\nMoved\nMoved");
-  EXPECT_EQ(earlier_disruptions_text(rows, false, 10), "");
+  auto const cut = std::string{"\n\nBefore this:\nMoved\n29 more are only under the link below."};
+  EXPECT_EQ(earlier_disruptions_text(rows, 30, false, cut.size()), cut);
+  EXPECT_EQ(earlier_disruptions_text(rows, 30, false, 10), "");
 }
 
 TEST_F(disrupted_party, hears_whose_ticket_was_refunded_on_which_train) {
