@@ -34,7 +34,7 @@ result<reply> pay_for(turn const& t,
         t.with.paying_task({.typist = t.at.user,
                             .pnr = agency::locator::parse(t.names.pnr_code(saved.number)).value(),
                             .buyer = saved.account,
-                            .due = order.replaces ? order.due : order.total,
+                            .due = order.due,
                             .is_change = order.replaces.has_value()}));
   }
   // A task's user has prepaid the fare, so the engine takes it as money received at a counter.

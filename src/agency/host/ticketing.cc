@@ -95,10 +95,21 @@ page fare_page(turn const& t, std::vector<held_ticket> const& tickets, minor_uni
   return out;
 }
 
+// A clerk may have taken a voucher for a part of a held PNR. The agency then pays only the rest.
+void add_voucher_line(order_view const& order, page& out) {
+  auto const redeemed = order.vouchers.redeemed;
+  if (redeemed == minor_units{}) return;
+  out.lines.push_back(fmt::format("PAID BY VOUCHER {}  REST {}", money_text(redeemed, order.money),
+                                  money_text(order.total - redeemed, order.money)));
+  out.data["paid_by_voucher"] = amount_text(redeemed, order.money);
+}
+
 page issued_page(turn const& t, draft const& booking) {
   auto const code = t.names.pnr_code(booking.saved->number);
   auto const& order = booking.booked->first;
-  auto const paid = order.due > minor_units{} && order.tickets.empty() ? order.due : order.total;
+  auto const paid = order.due > minor_units{} && order.tickets.empty()
+                        ? order.due
+                        : order.total - order.vouchers.redeemed;
   auto out = page{.lines = {fmt::format("{}      {}", money_text(paid, order.money), code)}};
   auto numbers = boost::json::array{};
   for (auto const& each : booking.booked->tickets) {
@@ -118,6 +129,7 @@ page issued_page(turn const& t, draft const& booking) {
               {"total", amount_text(paid, order.money)},
               {"currency", order.money.text()},
               {"tickets", std::move(numbers)}};
+  add_voucher_line(order, out);
   return out;
 }
 
@@ -222,7 +234,9 @@ answer price(turn const& t, std::string_view argument) {
   }
   t.area().priced = total;
   t.area().priced_at = t.now;
-  return fare_page(t, *tickets, total);
+  auto out = fare_page(t, *tickets, total);
+  if (work.booked) add_voucher_line(work.booked->first, out);
+  return out;
 }
 
 // The fare of a new booking is then what it is booked at, or it is not booked.
