@@ -149,6 +149,32 @@ async function ownStepsAndFees(check, { agency, clock }) {
   check('also if a voucher pays for it', (await agency.latest(byVoucher, 'paid_at_counter')).details.bookingStatus === 'ticketed')
 }
 
+async function splitParty(check, { agency, clock }) {
+  const date = clock.date(8)
+  const kept = await agency.ticket(date, ['LI/NA', 'LI/BO'])
+  const [{ order_id: order, tickets }] = await agency.orders()
+  const { tickets: [{ number }] } = (await agency.host(`DETR:CN/${kept}`)).data
+  const find = async (q) => (await agency.told('POST', '/api/v1/admin/order-searches', { q })).orders.map(({ order_id: id }) => id).join()
+  const found = [await find(kept.toLowerCase()), await find(number)]
+  check('staff find a booking by its PNR and its ticket number', found.every((id) => id === order), `${found} ${number}`)
+  await agency.host(`RT${kept}^SP2^@`)
+  const queued = async () => (await agency.host('QT')).data.queues
+  const before = await queued()
+  await agency.told('POST', `/api/v1/admin/counter/orders/${order}/refunds`, { ticket_ids: [tickets[1].ticket_id] })
+  await agency.dispatch((await agency.departures(date)).X1, 'cancel')
+  await agency.latest(kept, 'refunded')
+  const after = await queued()
+  check('each half of a split PNR is queued only for its own news', after.RE === before.RE + 1 && after.SC === before.SC + 1, JSON.stringify([before, after]))
+}
+
+async function partByVoucher(check, { agency, clock }) {
+  const pnr = await agency.hold(clock.date(9))
+  const { code } = await agency.told('POST', '/api/v1/admin/vouchers', { amount: 5000, reason: 'Goodwill' })
+  await agency.told('POST', `/api/v1/admin/counter/orders/${(await agency.orders())[0].order_id}/vouchers`, { code })
+  const [priced, issued] = [await agency.host(`RT${pnr}^PAT:A`), await agency.host(`RT${pnr}^ETDZ:1`)]
+  check("the host shows the rest after a passenger's voucher", priced.text.includes('REST CNY150.00') && issued.data.total === '150.00', `${priced.text}\n${issued.text}`)
+}
+
 async function manyAcrossKills(check, scene) {
   const { agency, callbacks, clock } = scene
   const date = clock.date(6)
@@ -250,7 +276,7 @@ export async function drill(check) {
   const agency = new DisruptedAgency(server)
   try {
     await agency.open()
-    for (const part of [delayThenMove, subscription, owners, byStaff, ownStepsAndFees, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail, folder })
+    for (const part of [delayThenMove, subscription, owners, byStaff, ownStepsAndFees, splitParty, partByVoucher, manyAcrossKills, compensation]) await part(check, { agency, callbacks, clock, mail, folder })
     const stored = onPostgres ? [] : query(join(server.data, 'agency/bureau.db'), 'SELECT * FROM disruptions')
     check('no callback, email or stored message names a passenger', !/LI[/ ](NA|BO|BAO)|E2000/.test(JSON.stringify([callbacks.heard, mail.emailsTo('carl@example.net'), stored])))
     if (!onPostgres) await upgrade(check, { agency, clock })

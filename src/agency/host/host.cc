@@ -91,6 +91,7 @@ struct sessions::impl {
   asked<screen> run_one(session_state&, workplace const&, std::string_view command);
   bool is_forgotten(session_state&) const;
   void look_for(pnr const&);
+  std::optional<pnr> find_pnr(std::string_view code);
 
   parts const with;
   host_file file;
@@ -284,10 +285,22 @@ void sessions::forget(account_id account) {
   std::erase_if(impl_->open, [&](auto const& each) { return each.first.user == account; });
 }
 
+std::optional<pnr> sessions::impl::find_pnr(std::string_view code) {
+  auto const number = names.pnr_in(code);
+  return number ? records.find(*number) : std::nullopt;
+}
+
 std::optional<pnr_origin> sessions::origin_of(agency::locator code) const {
-  auto const number = impl_->names.pnr_in(code.text());
-  auto const found = number ? impl_->records.find(*number) : std::nullopt;
+  auto const found = impl_->find_pnr(code.text());
   return found ? std::optional{host::origin_of(*found, impl_->names)} : std::nullopt;
+}
+
+std::optional<order_id> sessions::booking_named(std::string_view text) const {
+  if (auto const ticket = impl_->names.ticket_in(text)) {
+    auto const series = impl_->records.of_series(ticket->series);
+    return series.empty() ? std::nullopt : std::optional{series.front().order};
+  }
+  return impl_->find_pnr(text).transform([](pnr const& found) { return found.order; });
 }
 
 std::vector<pnr_party> sessions::pnrs_of(order_id booking) const {
@@ -303,9 +316,9 @@ void sessions::queue_notices(order_store& orders, account_id account) {
   host::queue_notices(orders, impl_->records, impl_->queues, account);
 }
 
-void sessions::queue_refund_news(order_id booking, instant at, std::string const& why) {
-  for (auto const& each : impl_->records.of_order(booking)) {
-    impl_->queues.add(each.office, {.queue = "RE", .pnr = each.number, .at = at, .why = why});
+void sessions::queue_refund_news(agency::locator code, instant at, std::string const& why) {
+  if (auto const found = impl_->find_pnr(code.text())) {
+    impl_->queues.add(found->office, {.queue = "RE", .pnr = found->number, .at = at, .why = why});
   }
 }
 

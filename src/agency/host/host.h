@@ -144,12 +144,14 @@ class sessions {
   void forget(account_id);
   // Nothing for a code that is no PNR of this host. Blocks.
   std::optional<pnr_origin> origin_of(agency::locator) const;
+  // The booking that a PNR code or a ticket number of this host belongs to. Blocks.
+  std::optional<order_id> booking_named(std::string_view) const;
   // Several after a split. Blocks, as do the next two.
   std::vector<pnr_party> pnrs_of(order_id booking) const;
   // Puts the PNRs of the account's new notices into their offices' queues, once for each notice.
   void queue_notices(order_store&, account_id);
-  // Puts the booking's PNRs into the queue RE, unless they are there with this time and reason.
-  void queue_refund_news(order_id booking, instant, std::string const& why);
+  // Puts the PNR into the queue RE, unless it is there with this time and reason.
+  void queue_refund_news(agency::locator, instant, std::string const& why);
 
   void backup_to(std::filesystem::path const& folder) const;
 

@@ -67,6 +67,33 @@ std::string queue_reason(notice const& what) {
   return what.delay < seconds{0} ? "TRAIN LEAVES EARLY" : "TRAIN ON TIME AGAIN";
 }
 
+// The passengers whom a notice is about: those in the new order of a move, those of the refunded
+// tickets, or else those who still travel.
+std::vector<passenger_id> concerned_passengers(order_store& orders, notice const& what) {
+  auto const is_move = what.kind == notice_kind::moved && what.other;
+  auto const order = orders.find(is_move ? *what.other : what.order).value_or(stored_order{});
+  auto const named = what.tickets != 0 ? what.tickets : ~order.refunded;
+  auto out = std::vector<passenger_id>{};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if (is_move || (named >> i & 1U) != 0) out.push_back(order.tickets[i].passenger);
+  }
+  return out;
+}
+
+// All of the booking's PNRs if the notice does not show whom it is about.
+std::vector<pnr> concerned_pnrs(order_store& orders, pnr_records& records, notice const& what) {
+  auto const order = orders.find(what.order);
+  auto out = records.of_order(order ? order->booking : what.order);
+  if (out.size() < 2) return out;
+  auto const passengers = concerned_passengers(orders, what);
+  std::erase_if(out, [&](pnr const& each) {
+    return !passengers.empty() && std::ranges::none_of(each.text.people, [&](person const& who) {
+      return std::ranges::count(passengers, who.id) > 0;
+    });
+  });
+  return out;
+}
+
 }  // namespace
 
 void queue_notices(order_store& orders,
@@ -77,8 +104,7 @@ void queue_notices(order_store& orders,
   if (fresh.empty()) return;
   auto items = std::vector<queued_notice>{};
   for (auto const& each : fresh | std::views::reverse) {
-    auto const order = orders.find(each.order);
-    for (auto const& affected : records.of_order(order ? order->booking : each.order)) {
+    for (auto const& affected : concerned_pnrs(orders, records, each)) {
       items.push_back({.notice = each.number,
                        .office = affected.office,
                        .item = {.queue = std::string{enum_entry(kNoticeQueues, each.kind).queue},

@@ -307,14 +307,14 @@ std::vector<passenger_id> passengers_of(stored_order const& order, std::uint64_t
   return out;
 }
 
-disruption disruption_of(notice const& what, std::uint64_t tickets) {
+disruption disruption_of(notice const& what) {
   return {.source = fmt::format("notice {}", what.number),
           .kind = static_cast<disruption_kind>(what.kind),
           .at = what.at,
           .order = what.order,
           .amount = what.amount,
           .delay = what.delay,
-          .tickets = tickets,
+          .tickets = what.tickets,
           .other = what.other};
 }
 

@@ -53,7 +53,7 @@ struct disruption {
   std::optional<order_id> other{};  // the new order of an exchange
 };
 
-disruption disruption_of(notice const&, std::uint64_t tickets);
+disruption disruption_of(notice const&);
 disruption disruption_of(booking_step const&);
 
 struct party_leg {

@@ -57,10 +57,8 @@ class disruption_batch {
  public:
   explicit disruption_batch(api::agency_cloud& service) : service_{service} {}
 
-  void add(logged_notice const& each) {
-    if (auto const news = try_to_collect(disruption_of(each.what, each.tickets))) {
-      buyers_.insert(news->buyer);
-    }
+  void add(notice const& what) {
+    for (auto const& each : try_to_collect(disruption_of(what))) buyers_.insert(each.buyer);
   }
 
   // One that is repeated must not come back to a queue from which it was taken.
@@ -68,12 +66,14 @@ class disruption_batch {
     auto const before = deliveries_.size();
     auto const news = try_to_collect(what);
     auto const* const reason = std::ranges::find(kQueueReasons, what.kind, &queue_reason::kind);
-    if (!news || reason == kQueueReasons.end()) return;
+    if (news.empty() || reason == kQueueReasons.end()) return;
     if (deliveries_.size() > before &&
         service_.tasks.disruptions().has_delivered(deliveries_.back()))
       return;
-    service_.host_sessions.queue_refund_news(news->booking, what.at,
-                                             std::string{reason->why} + news->detail);
+    for (auto const& each : news) {
+      service_.host_sessions.queue_refund_news(each.pnr, what.at,
+                                               std::string{reason->why} + each.detail);
+    }
   }
 
   bool is_empty() const { return deliveries_.empty(); }
@@ -96,34 +96,34 @@ class disruption_batch {
 
  private:
   struct pnr_news {
-    order_id booking;
+    locator pnr;
     account_id buyer{};
     std::string detail;  // for the queue
   };
 
   // A damaged record must not hold up everybody else's messages.
-  std::optional<pnr_news> try_to_collect(disruption const& what) {
+  std::vector<pnr_news> try_to_collect(disruption const& what) {
     try {
       return collect(what);
     } catch (corrupt_bytes const& e) {
       report_failure("reading a disrupted booking", e);
-      return std::nullopt;
+      return {};
     }
   }
 
-  // Returns nothing unless the event concerns a PNR.
-  std::optional<pnr_news> collect(disruption const& what) {
+  // Returns the PNRs that the event concerns.
+  std::vector<pnr_news> collect(disruption const& what) {
     auto const order = service_.with.orders.find(what.order);
-    if (!order) return std::nullopt;
+    if (!order) return {};
     auto const audiences = audiences_of(service_, order->booking);
-    if (audiences.empty()) return std::nullopt;
+    if (audiences.empty()) return {};
     auto const booking = service_.with.orders.find_booking(what.order).value();
-    auto concerns_pnr = false;
+    auto out = std::vector<pnr_news>{};
     for (auto const& each : audiences) {
       auto report = report_disruption(what, booking, each.passengers);
       if (!report) continue;
       add_ticket_numbers(service_, each.sale, booking, *report);
-      concerns_pnr = each.sale.pnr.has_value();
+      if (each.sale.pnr) out.push_back({*each.sale.pnr, order->account, queue_detail(*report)});
       auto row = disruption_message(*report, each.sale);
       for (auto const user : each.users) {
         if (user == what.staff) continue;
@@ -131,11 +131,7 @@ class disruption_batch {
         deliveries_.push_back({what.source, row, callback_of(user)});
       }
     }
-    // All PNRs of a booking get the same line in the queue.
-    auto whole = concerns_pnr ? report_disruption(what, booking, {}) : std::nullopt;
-    if (!whole) return std::nullopt;
-    add_ticket_numbers(service_, audiences.front().sale, booking, *whole);
-    return pnr_news{order->booking, order->account, queue_detail(*whole)};
+    return out;
   }
 
   // A subscription rests while its key is disabled, and ends with the key.
@@ -206,9 +202,9 @@ result<bool> disruption_feed::impl::deliver_next() {
   auto steps = std::span{all_steps};
   auto notices = std::span{all_notices};
   for (auto n = std::size_t{0}; n < kFeedBatchMax && !(steps.empty() && notices.empty()); ++n) {
-    if (steps.empty() || (!notices.empty() && notices.front().what.at <= steps.front().at)) {
+    if (steps.empty() || (!notices.empty() && notices.front().at <= steps.front().at)) {
       batch.add(notices.front());
-      next.notice = notices.front().what.number;
+      next.notice = notices.front().number;
       notices = notices.subspan(1);
     } else {
       batch.add(disruption_of(steps.front()));

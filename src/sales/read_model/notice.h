@@ -38,6 +38,7 @@ struct notice {
   currency money;
   seconds delay{};        // of `delayed` and `connection_missed`
   bool fee_free = false;  // the change gave a right to a free refund or change
+  std::uint64_t tickets = 0;  // of a refund or a move, bit by bit
 };
 
 }  // namespace chepiao

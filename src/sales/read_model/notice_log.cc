@@ -21,14 +21,14 @@ notice_log::position notice_log::position_at(instant at) {
           last_of("SELECT number FROM steps WHERE at < ? ORDER BY number DESC LIMIT 1")};
 }
 
-std::vector<logged_notice> notice_log::notices_after(std::int64_t number, std::size_t limit) {
+std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t limit) {
   auto row = db_.prepare(
       "SELECT notice_no, account, at, kind, amount, fee_free, delay_s, order_id, other, currency,"
       " tickets FROM notices WHERE notice_no > ? ORDER BY notice_no LIMIT ?");
-  auto out = std::vector<logged_notice>{};
+  auto out = std::vector<notice>{};
   for (fill(row, number, limit); row.step();) {
-    auto& [one, tickets] = out.emplace_back();
-    tickets = sql::value_at<std::uint64_t>(row, 10);
+    auto& one = out.emplace_back();
+    one.tickets = sql::value_at<std::uint64_t>(row, 10);
     read_row(row, one.number, one.account, one.at, one.kind, one.amount, one.fee_free);
     one.delay = seconds{row.integer(6)};
     one.order = order_of(row.blob(7));

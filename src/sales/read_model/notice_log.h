@@ -11,11 +11,6 @@
 
 namespace chepiao {
 
-struct logged_notice {
-  notice what;
-  std::uint64_t tickets = 0;  // of a refund or a move, bit by bit
-};
-
 // Forward reader of all accounts' notices and booking steps in the order store. Their
 // numbers follow from the journal, so a position also holds on another node and after a rebuild.
 // One thread at a time. Throws sql::error.
@@ -32,7 +27,7 @@ class notice_log {
   // The last of each that came before this time.
   position position_at(instant);
   // Oldest first.
-  std::vector<logged_notice> notices_after(std::int64_t number, std::size_t limit);
+  std::vector<notice> notices_after(std::int64_t number, std::size_t limit);
   std::vector<booking_step> steps_after(std::int64_t number, std::size_t limit);
 
  private:

@@ -40,7 +40,8 @@ order_reader::order_reader(std::filesystem::path const& database)
       orders_{db_},
       links_{db_},
       notices_{db_.prepare("SELECT notice_no, account, at, kind, order_id, other, amount, currency,"
-                           " delay_s, fee_free FROM notices WHERE account = ? AND notice_no < ?"
+                           " delay_s, fee_free, tickets FROM notices"
+                           " WHERE account = ? AND notice_no < ?"
                            " ORDER BY notice_no DESC LIMIT ?")},
       closed_days_{
           db_.prepare("SELECT books FROM closed_days WHERE day < ? ORDER BY day DESC LIMIT ?")},
@@ -150,6 +151,7 @@ std::vector<notice> order_reader::notices(account_id account,
     std::ranges::copy(notices_.text(7).substr(0, one.money.code.size()), one.money.code.begin());
     one.delay = seconds{notices_.integer(8)};
     one.fee_free = value_at<bool>(notices_, 9);
+    one.tickets = value_at<std::uint64_t>(notices_, 10);
   }
   return out;
 }

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "agency/service/cloud.h"
 #include "back_office/order_index/order_list.h"
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"
@@ -136,6 +137,9 @@ order_keys order_keys_of(request_context const& c,
                          .order = order_of_number(number),
                          .payment = parse_payment_id(number)};
   if (!keys.order) keys.order = order_of_barcode(c, text);
+  if (!keys.order && c.agencies != nullptr) {
+    keys.order = c.agencies->host_sessions.booking_named(upper_case(compact));
+  }
   for (auto const& match : people.others.found) {
     if (match.passenger) {
       keys.passengers.push_back(*match.passenger);
