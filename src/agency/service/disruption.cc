@@ -318,7 +318,7 @@ disruption disruption_of(notice const& what) {
           .other = what.other};
 }
 
-disruption disruption_of(booking_step const& what) {
+disruption disruption_of(outside_step const& what) {
   return {.source = fmt::format("step {}", what.number),
           .kind = enum_entry(kKindsOfSteps, what.kind).kind,
           .at = what.at,

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sales/read_model/booking_step.h"
 #include "sales/read_model/notice.h"
 #include "sales/read_model/order_store.h"
+#include "sales/read_model/outside_step.h"
 
 // What a disruption means for the passengers of one PNR or booking. Pure.
 
@@ -54,7 +54,7 @@ struct disruption {
 };
 
 disruption disruption_of(notice const&);
-disruption disruption_of(booking_step const&);
+disruption disruption_of(outside_step const&);
 
 struct party_leg {
   ticket_route route;

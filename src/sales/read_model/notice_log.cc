@@ -38,11 +38,11 @@ std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t l
   return out;
 }
 
-std::vector<booking_step> notice_log::steps_after(std::int64_t number, std::size_t limit) {
+std::vector<outside_step> notice_log::steps_after(std::int64_t number, std::size_t limit) {
   auto row = db_.prepare(
       "SELECT number, at, kind, tickets, amount, staff, order_id, other FROM steps"
       " WHERE number > ? ORDER BY number LIMIT ?");
-  auto out = std::vector<booking_step>{};
+  auto out = std::vector<outside_step>{};
   for (fill(row, number, limit); row.step();) {
     auto& one = out.emplace_back();
     read_row(row, one.number, one.at, one.kind, one.tickets, one.amount, one.staff);

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "platform/db/sql.h"
-#include "sales/read_model/booking_step.h"
 #include "sales/read_model/notice.h"
+#include "sales/read_model/outside_step.h"
 
 namespace chepiao {
 
@@ -28,7 +28,7 @@ class notice_log {
   position position_at(instant);
   // Oldest first.
   std::vector<notice> notices_after(std::int64_t number, std::size_t limit);
-  std::vector<booking_step> steps_after(std::int64_t number, std::size_t limit);
+  std::vector<outside_step> steps_after(std::int64_t number, std::size_t limit);
 
  private:
   sql::connection db_;

@@ -78,7 +78,7 @@ void step_fold::on(record const& decided, order_cancelled const& e) {
   if (e.cause == refund_cause::disruption || command_channel(decided) == sales_channel::agency) {
     return;
   }
-  auto step = booking_step{.kind = step_kind::cancelled, .order = e.order};
+  auto step = outside_step{.kind = step_kind::cancelled, .order = e.order};
   for (auto const& part : e.refunded_to) step.amount += part.amount;
   add(decided, step);
 }
@@ -118,7 +118,7 @@ void step_fold::on(record const& decided, tickets_compensated const& e) {
 }
 
 // A refund of any other cause gives the buyer a notice.
-void step_fold::add_refund(record const& decided, refund_cause cause, booking_step step) {
+void step_fold::add_refund(record const& decided, refund_cause cause, outside_step step) {
   auto const channel = command_channel(decided);
   if (cause != refund_cause::asked || channel == sales_channel::agency) return;
   step.kind = channel == sales_channel::counter ? step_kind::refunded_by_staff
@@ -126,7 +126,7 @@ void step_fold::add_refund(record const& decided, refund_cause cause, booking_st
   add(decided, step);
 }
 
-void step_fold::add(record const& decided, booking_step step) {
+void step_fold::add(record const& decided, outside_step step) {
   fill(insert_step_, next_number_++, decided.at, step.kind, key_of(step.order), step.tickets,
        step.amount, step.staff)
       .run();

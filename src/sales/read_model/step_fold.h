@@ -5,7 +5,7 @@
 
 #include "platform/db/sql.h"
 #include "sales/event/record.h"
-#include "sales/read_model/booking_step.h"
+#include "sales/read_model/outside_step.h"
 
 namespace chepiao {
 
@@ -28,8 +28,8 @@ class step_fold {
   void on(record const&, card_refunded const&);
   void on(record const&, fee_returned const&);
   void on(record const&, tickets_compensated const&);
-  void add(record const&, booking_step);
-  void add_refund(record const&, refund_cause, booking_step);
+  void add(record const&, outside_step);
+  void add_refund(record const&, refund_cause, outside_step);
 
   sql::statement insert_step_;
   sql::statement open_change_;

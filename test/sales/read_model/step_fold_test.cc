@@ -25,7 +25,7 @@ class booking_steps : public testing::Test {
     auto const batch = order_store::batch{store_.applied_seq() + 1, shared({one})};
     store_.apply({&batch, 1});
   }
-  std::vector<booking_step> steps() const { return notice_log{folder_.path()}.steps_after(0, 100); }
+  std::vector<outside_step> steps() const { return notice_log{folder_.path()}.steps_after(0, 100); }
   std::vector<step_kind> kinds() const {
     auto out = std::vector<step_kind>{};
     for (auto const& each : steps()) out.push_back(each.kind);

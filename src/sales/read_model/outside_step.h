@@ -23,7 +23,7 @@ enum class step_kind : std::uint8_t {
 
 // A step on an order that no agency asked for, and of which its buyer gets no notice. An agency
 // that sold the order must hear of it.
-struct booking_step {
+struct outside_step {
   std::int64_t number = 0;  // rises, with gaps
   instant at{};
   step_kind kind{};
