@@ -125,8 +125,10 @@ void add_extra_and_type_lines(turn const& t,
     out.data["extras"].as_array().push_back(extra_json(t, each));
   }
   for (auto const& each : offered_passenger_types(t.with.prices)) {
+    auto const share = share_text(t.with.prices, each);
+    if (share == "100%" && find_category(t.with.prices, each.name.code) == nullptr) continue;
     out.lines.push_back(fmt::format("   SSR PTC  {:<12} {:<4} {}", upper_case(each.name.code),
-                                    share_text(t.with.prices, each), each.name.name_zh));
+                                    share, each.name.name_zh));
   }
 }
 

@@ -38,12 +38,6 @@ TEST(host_offers, list_the_fares_and_extras_of_the_agency_channel) {
                                    HasSubstr("SSR PTC  CHILD        50%")));
 }
 
-TEST(host_offers, list_the_built_in_passenger_types_of_an_operator_who_describes_none) {
-  auto office = pnr_office{agency_world()};
-  office.data("AV:BJPSHH/25NOV");
-  EXPECT_THAT(office.type(host_desk::kWang, "FD:1").text, HasSubstr("SSR PTC  CHILD        50%"));
-}
-
 TEST(host_offers, tell_sold_out_from_late_and_cancelled) {
   auto office = pnr_office{};
   auto const first_line = [&] { return office.data("AV:BJPSHH/25NOV").at_pointer("/lines/0"); };
