@@ -37,7 +37,7 @@ export default async function ({ open, step, t, language }) {
     for (const map of [0, 1]) {
       await dialog.getByRole('grid').nth(1).waitFor()
       await focused(clerk, dialog.getByRole('grid').nth(map).locator('[data-seat]'))
-      await keyboard.press('ArrowDown')
+      await keyboard.press('ArrowRight')
       seats.push(await page.locator(':focus').getAttribute('data-seat'))
       await keyboard.press('Enter')
     }

@@ -46,8 +46,10 @@ export default async function ({ open, step, t, server, language }) {
 
   await step('an existing account gets a link by hand, and needs its second factor', async () => {
     const { api } = await signInToApi(server.url, 'demo')
+    const password = 'quiet harbour lantern 47' // a staff account's must be hard to guess
+    await api('POST', '/me/password', { old_password: demoPassword, password })
     const { secret } = await api('GET', '/me/second-factor/secret')
-    await api('POST', '/me/second-factor', { password: demoPassword, secret, code: verificationCode(secret) })
+    await api('POST', '/me/second-factor', { password, secret, code: verificationCode(secret) })
     const { email } = await api('GET', '/me')
     await inviteColleague(staff, { email, role: 'driver' })
     await staff.button(`${t('c.ui.actions')}: ${email}`).click()
@@ -57,7 +59,7 @@ export default async function ({ open, step, t, server, language }) {
     const driver = await open()
     await driver.page.goto(link)
     await driver.field(t('account.username')).fill('demo')
-    await driver.field(t('account.password')).fill(demoPassword)
+    await driver.field(t('account.password')).fill(password)
     await driver.button(t('account.signIn')).click()
     await driver.field(t('factor.code')).fill(verificationCode(secret, 1))
     await driver.inspect('existing')

@@ -55,4 +55,12 @@ export default async function ({ server, t, step, open }) {
     await visible(second.page.getByRole('link', { name: t('watch.toTickets') }))
     await second.inspect('paid')
   })
+
+  await step('says after a refund that it does not book again', async () => {
+    const order = await placedOrder(person)
+    await refund(api, order, order.tickets)
+    await goto('/watch')
+    await visible(page.getByText(t('watch.lapsed')))
+    await inspect('ended')
+  })
 }
