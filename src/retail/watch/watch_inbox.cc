@@ -71,10 +71,21 @@ void watch_inbox::note_account(std::uint64_t seq, event const& happened) {
   if (auto const buyer = buyer_in(happened); buyer && accounts_.contains(*buyer)) {
     contents_.accounts[*buyer] = seq;
   }
-  auto const order =
-      owners_.empty() ? std::nullopt : std::visit(order_reader_of_events{}, happened);
-  if (auto const owner = order ? owners_.find(*order) : owners_.end(); owner != owners_.end()) {
-    contents_.accounts[owner->second] = seq;
+  if (owners_.empty()) {
+    return;
+  }
+  auto const note_owner = [&](order_id order) {
+    if (auto const owner = owners_.find(order); owner != owners_.end()) {
+      contents_.accounts[owner->second] = seq;
+    }
+  };
+  if (auto const order = std::visit(order_reader_of_events{}, happened)) {
+    note_owner(*order);
+  }
+  // This is an event of the new order, which no job follows while it is unpaid.
+  if (auto const* const changed = std::get_if<tickets_changed>(&happened)) {
+    note_owner(changed->old_order);
+    std::ranges::for_each(changed->others, note_owner, &order_tickets::order);
   }
 }
 

@@ -127,6 +127,20 @@ TEST_F(watched_party, ends_when_the_last_hold_is_paid) {
   EXPECT_EQ(statuses(), (std::vector{ticketed, ordered}));
 }
 
+TEST(watch_inbox, notes_the_account_of_every_order_that_a_paid_change_replaces) {
+  auto const followed = order_id{1, 1};
+  auto const other = order_id{1, 2};
+  auto const made = order_id{1, 3};
+  for (auto const& change :
+       {tickets_changed{.order = made, .old_order = followed},
+        tickets_changed{.order = made, .old_order = other, .others = {{followed, 1}}}}) {
+    auto inbox = watch_inbox{};
+    inbox.listen_for(account_id{1}, {followed});
+    inbox.put(7, {record{.identity = {}, .result = {}, .events = {change}}});
+    EXPECT_EQ(inbox.take().accounts[account_id{1}], 7U);
+  }
+}
+
 TEST_F(watched_party, goes_on_for_somebody_whose_ticket_is_refunded_while_it_orders) {
   auto const ticket = hold_for_the_first();
   pay(ticket, 1);
