@@ -173,6 +173,8 @@ async function partByVoucher(check, { agency, clock }) {
   await agency.told('POST', `/api/v1/admin/counter/orders/${(await agency.orders())[0].order_id}/vouchers`, { code })
   const [priced, issued] = [await agency.host(`RT${pnr}^PAT:A`), await agency.host(`RT${pnr}^ETDZ:1`)]
   check("the host shows the rest after a passenger's voucher", priced.text.includes('REST CNY150.00') && issued.data.total === '150.00', `${priced.text}\n${issued.text}`)
+  const { text, data } = await agency.host(`TRFD:CN/${pnr}/D`)
+  check('and how much of the refund is for the agency', Number(data.refund) > 150 && data.refund_to_agency === '150.00' && text.includes('TO AGENCY CNY150.00'), text)
 }
 
 async function manyAcrossKills(check, scene) {

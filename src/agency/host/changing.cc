@@ -13,6 +13,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/pnr_segments.h"
 #include "agency/host/reading.h"
+#include "agency/host/refunds.h"
 #include "agency/host/words.h"
 
 namespace chepiao::host {
@@ -37,15 +38,17 @@ asked<void> add_choice(turn const& t, std::string_view word, changed_tickets& ou
 }
 
 page cost_page(turn const& t, quote_view const& cost) {
-  return {.lines = {fmt::format("TO PAY {}  FEE {}  REFUND {}", money_text(cost.to_pay, cost.money),
-                                money_text(cost.fee, cost.money),
-                                money_text(cost.to_return, cost.money))},
-          .data = {{"pnr", t.names.pnr_code(t.work().saved->number)},
-                   {"to_pay", amount_text(cost.to_pay, cost.money)},
-                   {"fee", amount_text(cost.fee, cost.money)},
-                   {"refund", amount_text(cost.to_return, cost.money)},
-                   {"lost_discount", amount_text(cost.reclaimed, cost.money)},
-                   {"currency", cost.money.text()}}};
+  auto out = page{.lines = {fmt::format(
+                      "TO PAY {}  FEE {}  REFUND {}", money_text(cost.to_pay, cost.money),
+                      money_text(cost.fee, cost.money), money_text(cost.to_return, cost.money))},
+                  .data = {{"pnr", t.names.pnr_code(t.work().saved->number)},
+                           {"to_pay", amount_text(cost.to_pay, cost.money)},
+                           {"fee", amount_text(cost.fee, cost.money)},
+                           {"refund", amount_text(cost.to_return, cost.money)},
+                           {"lost_discount", amount_text(cost.reclaimed, cost.money)},
+                           {"currency", cost.money.text()}}};
+  add_agency_share(cost, out);
+  return out;
 }
 
 // The PNR as it is now, below what the change has cost if that is known.

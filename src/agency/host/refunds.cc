@@ -5,8 +5,13 @@
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "agency/host/core.h"
+#include "agency/host/journey_line.h"
+#include "platform/text/amount_text.h"
 #include "sales/command/expected_times.h"
+#include "sales/event/agency_payment.h"
 
 namespace chepiao::host {
 
@@ -20,6 +25,20 @@ std::vector<pnr_ticket> unused_tickets_of(turn const& t,
   };
   if (!std::ranges::all_of(out, is_used)) std::erase_if(out, is_used);
   return out;
+}
+
+void add_agency_share(quote_view const& cost, page& out) {
+  auto share = cost.to_return;
+  for (auto const& part : cost.refunded_to) {
+    if (part.method != payment_method::balance && !is_agency_payment(part)) {
+      share = share - part.amount;
+    }
+  }
+  if (share == cost.to_return) return;
+  out.lines.insert(out.lines.begin() + 1,
+                   fmt::format("TO AGENCY {}  TO OTHER PAYERS {}", money_text(share, cost.money),
+                               money_text(cost.to_return - share, cost.money)));
+  out.data["refund_to_agency"] = amount_text(share, cost.money);
 }
 
 refund_tickets refund_of(pnr const& from, std::span<pnr_ticket const> tickets) {

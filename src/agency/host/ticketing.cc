@@ -191,16 +191,19 @@ asked<returned_tickets> returned_in(turn const& t, std::string_view argument) {
 
 page cost_page(turn const& t, quote_view const& cost, std::string_view ending) {
   auto const total = cost.fee + cost.to_return;
-  return {.lines = {fmt::format("TOTAL {}  FEE {}  REFUND {}", money_text(total, cost.money),
-                                money_text(cost.fee, cost.money),
-                                money_text(cost.to_return, cost.money)),
-                    std::string{ending}},
-          .data = {{"total", amount_text(total, cost.money)},
-                   {"fee", amount_text(cost.fee, cost.money)},
-                   {"refund", amount_text(cost.to_return, cost.money)},
-                   {"lost_discount", amount_text(cost.reclaimed, cost.money)},
-                   {"currency", cost.money.text()},
-                   {"office", t.office->number.text()}}};
+  auto out =
+      page{.lines = {fmt::format("TOTAL {}  FEE {}  REFUND {}", money_text(total, cost.money),
+                                 money_text(cost.fee, cost.money),
+                                 money_text(cost.to_return, cost.money)),
+                     std::string{ending}},
+           .data = {{"total", amount_text(total, cost.money)},
+                    {"fee", amount_text(cost.fee, cost.money)},
+                    {"refund", amount_text(cost.to_return, cost.money)},
+                    {"lost_discount", amount_text(cost.reclaimed, cost.money)},
+                    {"currency", cost.money.text()},
+                    {"office", t.office->number.text()}}};
+  add_agency_share(cost, out);
+  return out;
 }
 
 // Nothing is left of the booking that is named: it may be this very request that took it.
