@@ -146,7 +146,7 @@ TEST_F(watched_party, goes_on_for_somebody_whose_ticket_is_refunded_while_it_ord
   pay(ticket, 1);
   add(1, pair());
   watch->work();  // orders for the second, and has not seen the answer
-  ASSERT_TRUE(ask(200, refund_tickets{.order = ticket, .account = account_id{1}}));
+  ASSERT_TRUE(ask(200, refund_tickets{ticket, account_id{1}, {}}));
   ASSERT_TRUE(comes_to({ordered, ordered}));
 }
 
