@@ -1,6 +1,6 @@
 // The refusals that a well-formed request can get, each with what the tally must show for it to be true.
 import { channels } from './channels.mjs'
-import { fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
+import { extras as extraTerms, fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
 import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.mjs'
 
 const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
@@ -60,6 +60,7 @@ const reasons = {
   connection_broken: (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request),
   overlapping_legs: isOutOfOrder,
   return_before_outward: isAfterSale,
+  seat_kept_for_extra: someRide((_, { seats }) => seats?.includes(extraTerms.wheelchair.seats[0])),
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
   already_refunded: someGiven((tally, ticket) => ticket.status === 'REFUNDED' && tally.isClosed(ticket)),
   change_too_late: hasLeft,
