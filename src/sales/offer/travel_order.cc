@@ -9,6 +9,21 @@
 #include "sales/offer/point_of_sale.h"
 
 namespace chepiao {
+namespace {
+
+// In a round trip, the return begins with the leg that goes back to where the previous one began.
+// If it takes another route, any leg may begin it.
+bool may_begin_return(timetable const& schedule,
+                      std::span<journey_leg const> legs,
+                      std::size_t leg) {
+  if (!starts_where_ends(schedule, legs.back(), legs.front())) return false;
+  for (auto i = std::size_t{1}; i < legs.size(); ++i) {
+    if (starts_where_ends(schedule, legs[i], legs[i - 1])) return i == leg;
+  }
+  return true;
+}
+
+}  // namespace
 
 result<void> check_leg_follows(timetable const& schedule,
                                std::span<journey_leg const> legs,
@@ -17,9 +32,8 @@ result<void> check_leg_follows(timetable const& schedule,
       !starts_where_ends(schedule, legs[leg - 1], legs[leg])) {
     return {};
   }
-  return refuse(starts_where_ends(schedule, legs.back(), legs.front())
-                    ? refusal_code::return_before_outward
-                    : refusal_code::connection_broken,
+  return refuse(may_begin_return(schedule, legs, leg) ? refusal_code::return_before_outward
+                                                      : refusal_code::connection_broken,
                 leg_field{leg}("departure_id"));
 }
 

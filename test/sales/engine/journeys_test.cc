@@ -242,6 +242,8 @@ TEST_F(journeys, need_the_usual_time_for_a_connection_that_only_a_delay_makes_po
 TEST_F(journeys, refuse_what_cannot_be_travelled) {
   EXPECT_EQ(refusal_of(test::hold_of(1, legs({"AB19", "BA18"}))),
             refusal_code::return_before_outward);
+  EXPECT_EQ(refusal_of(test::hold_of(1, legs({"AB19", "BC10", "CB17", "BA18"}))),
+            refusal_code::connection_broken);
   delay("AB09", 30);
   EXPECT_EQ(refusal_of(test::hold_of(1, legs({"AB09", "BC10"}))), refusal_code::connection_broken);
   buy({"AB08", "BC10", "CB17"});
