@@ -322,8 +322,8 @@ const nobodyStranded = {
   },
   'a long delay makes a ticket free to give up': {
     needs: 'addedDelay',
-    eachBooking: ({ booking, disrupted, addedDelay }, { tally }) => first(booking.live, (ticket) => runOf(ticket) === runOf(disrupted) && !ticket.checkedIn
-      && addedDelay >= feeFreeDelayMinutes && !tally.hasLeft(ticket) && !ticket.feeFree && `${rideText(ticket)} has a fee`),
+    eachBooking: ({ booking, disrupted, addedDelay }, { tally, compensated }) => first(booking.live, (ticket) => runOf(ticket) === runOf(disrupted)
+      && !ticket.checkedIn && !compensated.has(ticket.id) && addedDelay >= feeFreeDelayMinutes && !tally.hasLeft(ticket) && !ticket.feeFree && `${rideText(ticket)} has a fee`),
   },
   'a new route after a disruption is free': {
     needs: 'settlement',
