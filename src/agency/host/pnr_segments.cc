@@ -100,9 +100,10 @@ boost::json::array extras_json(draft const& work, pnr_segment const& segment) {
 }  // namespace
 
 pnr_ticket const* pnr_segment::leading() const {
-  auto const live = std::ranges::find_if(tickets, &pnr_ticket::is_live);
-  if (live != tickets.end()) return &*live;
-  return tickets.empty() ? nullptr : &tickets.front();
+  auto const first = std::ranges::min_element(tickets, {}, [](pnr_ticket const& each) {
+    return std::pair{!each.is_live(), each.sold.place == ticket_place::lap};
+  });
+  return first == tickets.end() ? nullptr : &*first;
 }
 
 std::vector<std::string> pnr_segment::seats() const {

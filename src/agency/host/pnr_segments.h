@@ -20,7 +20,8 @@ struct pnr_segment {
   std::string product{};              // the fare's code; empty: the default one
   std::size_t number = 0;             // from 1 among those that can be changed; 0: it cannot
 
-  // The ticket that tells how it runs: a live one, if there is any. Null without tickets.
+  // The ticket that tells how it runs, and its fare: a live one if there is any, and not an
+  // infant's, who joins a segment of any fare. Null without tickets.
   pnr_ticket const* leading() const;
   std::vector<std::string> seats() const;
   std::vector<std::string> changes() const;  // as change_lines()

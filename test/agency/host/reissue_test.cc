@@ -36,6 +36,16 @@ TEST(host_reissue, changes_only_the_named_passenger) {
   EXPECT_THAT(fields_of(done.at("tickets"), "name"), ElementsAre("张三", "李四", "李四"));
 }
 
+TEST(host_reissue, keeps_two_fares_apart_beside_an_infant) {
+  auto office = pnr_office{};
+  auto const pnr = office.ticketed(
+      "SS:G1/O/25NOV/BJPSHH/2^NM1张三^XN:IN/张小小INF/P1^NM1李四^SSR FOID CR HK/PPE12345678/P1^"
+      "SSR FOID CR HK/PPE12345677/P2^SSR FOID CR HK/PPE12345679/P3^CT1");
+  auto const done = office.data("RT" + pnr + "^SS:G1/O/25NOV/BJPSHH/1^OI:P1^FB:TRADE^TRI:D");
+  ASSERT_THAT(fields_of(done.at("journeys"), "people"), ElementsAre("2", "1"));
+  EXPECT_EQ(done.at_pointer("/journeys/1/product"), "trade");
+}
+
 TEST(host_reissue, finds_the_direction_by_its_stations_or_asks) {
   auto office = pnr_office{};
   auto const pnr = office.ticketed(
