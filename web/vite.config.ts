@@ -78,6 +78,6 @@ export default defineConfig({
     testTimeout: 60_000,
     // Not performance: vue-i18n makes marks with it, and Node 18 refuses times that ran backwards.
     fakeTimers: { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] },
-    setupFiles: ['./src/test-setup.ts'],
+    setupFiles: ['./src/test-storage.ts', './src/test-setup.ts'],
   },
 })
