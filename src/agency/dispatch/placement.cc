@@ -46,10 +46,10 @@ void visit_suited(book const& b, errand const& e, bool with_room, Visit const& v
     return (with_room && !each->has_room()) || !fits(*each, e) || visit(*each);
   };
   if (names_terminals(e)) {
-    std::ranges::all_of(e.wish.target.terminals, [&](terminal_id id) {
+    for (auto const id : e.wish.target.terminals) {
       auto const* const each = b.terminals.find(id);
-      return each == nullptr || !may_work_there(*each, e) || visit_one(each);
-    });
+      if (each != nullptr && may_work_there(*each, e) && !visit_one(each)) break;
+    }
     return;
   }
   all_offices(e, [&](office_no office) {

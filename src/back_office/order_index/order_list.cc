@@ -160,7 +160,8 @@ class order_list_scan {
     constexpr auto kEntriesPerRow = 32;  // skipping so many costs about as much as reading a row
     auto range = key_range{.descending = query_.descending};
     if (query_.after) {
-      (query_.descending ? range.last : range.first) = {query_.after->total, query_.after->number};
+      (query_.descending ? range.last : range.first) =
+          key_entry{query_.after->total, query_.after->number};
     }
     auto skipped = std::int64_t{0};
     key_index_reader{db_, kOrdersByTotal}.scan(range, [&](key_entry entry) {
