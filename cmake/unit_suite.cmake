@@ -58,7 +58,7 @@ function(chepiao_unit_suite name)
     get_filename_component(file "${file}" ABSOLUTE)
     set_property(TARGET ${target} APPEND PROPERTY SOURCE_FILES "${file}")
   endforeach()
-  target_link_libraries(${target} PRIVATE test_main ${arg_LINKS} Boost::json OpenSSL::SSL SQLite::SQLite3 z)
+  target_link_libraries(${target} PRIVATE test_main ${arg_LINKS} Boost::json OpenSSL::SSL SQLite3::SQLite3 z)
 
   if(arg_SLOW)
     set(tier ci)

@@ -1,7 +1,7 @@
 # The product's own code against a naive model, with faults: ./dev sim
 file(GLOB sources CONFIGURE_DEPENDS *.cc catalog/*.cc products/*.cc)
 chepiao_program(chepiao_sim DOMAIN sales SOURCES ${sources} ../test/platform/journal/memory_vfs.cc
-                LINKS domain_sales back_office_counter back_office_departure_board back_office_reports SQLite::SQLite3)
+                LINKS domain_sales back_office_counter back_office_departure_board back_office_reports SQLite3::SQLite3)
 
 # Agency tasks by the million, with terminals that die: ./dev sim-agency
 file(GLOB sources CONFIGURE_DEPENDS agency/*.cc)

@@ -12,7 +12,7 @@ chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTER
 chepiao_library(platform/db
   PUBLIC platform/base
   PRIVATE platform/text
-  EXTERNAL PkgConfig::libpq SQLite::SQLite3 spdlog::spdlog)
+  EXTERNAL PkgConfig::libpq SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(platform/ip PRIVATE platform/text)
 chepiao_library(platform/runtime PUBLIC platform/base PRIVATE platform/text EXTERNAL spdlog::spdlog)
 chepiao_library(platform/http_client
@@ -27,7 +27,7 @@ chepiao_library(platform/http_proxy PUBLIC platform/http_server EXTERNAL OpenSSL
 chepiao_library(platform/journal
   PUBLIC platform/base
   PRIVATE platform/crypto platform/db platform/text
-  EXTERNAL PkgConfig::zstd SQLite::SQLite3)
+  EXTERNAL PkgConfig::zstd SQLite3::SQLite3)
 chepiao_library(platform/cluster
   PUBLIC platform/db
   PRIVATE platform/text
@@ -148,7 +148,7 @@ chepiao_domain(back_office USES planning)
 chepiao_library(back_office/reporting
   PUBLIC platform/db platform/journal sales/event
   PRIVATE platform/runtime
-  EXTERNAL SQLite::SQLite3 spdlog::spdlog)
+  EXTERNAL SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(back_office/dashboard PUBLIC back_office/reporting)
 chepiao_library(back_office/order_index PUBLIC back_office/reporting)
 chepiao_library(back_office/voucher_register PUBLIC back_office/reporting)
@@ -198,7 +198,7 @@ chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boo
 chepiao_library(agency/tasks
   PUBLIC agency/dispatch platform/db platform/http_client platform/runtime
   PRIVATE platform/crypto platform/journal platform/text sales/command
-  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+  EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(agency/reports
   PUBLIC agency/tasks platform/render
   PRIVATE agency/directory platform/text)
@@ -273,7 +273,7 @@ chepiao_library(server/storage
   PUBLIC planning/catalog_versions platform/db
   PRIVATE agency/service back_office/records platform/cluster
     retail/waiting_room retail/watch server/event_relay
-  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+  EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(server/offsite
   PUBLIC platform/crypto platform/db platform/http_client platform/journal platform/runtime
   PRIVATE server/storage
@@ -298,7 +298,7 @@ chepiao_library(server/wiring
   PRIVATE back_office/dashboard back_office/order_index back_office/order_notes
     back_office/voucher_register server/agency
     server/console server/jobs server/ops server/resellers
-  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+  EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(server/listeners
   PUBLIC server/grpc server/wiring
   PRIVATE platform/text server/agency
