@@ -3,6 +3,9 @@ import { once } from 'node:events'
 import http from 'node:http'
 import { feedMessage } from '../drill/realtime-feed.mjs'
 
+// The program gives up on a fetch after 30 s. A message that was sent at that moment would be lost.
+const longestWaitMs = 15_000
+
 export class RealtimeSource {
   /** The response to the fetch that is waiting. */
   waiting = undefined
@@ -10,8 +13,16 @@ export class RealtimeSource {
   async start() {
     const server = http.createServer((request, response) => {
       this.waiting = response
-      response.on('close', () => {
+      const release = () => {
         if (this.waiting === response) this.waiting = undefined
+      }
+      const expiry = setTimeout(() => {
+        release()
+        response.destroy()
+      }, longestWaitMs).unref()
+      response.on('close', () => {
+        clearTimeout(expiry)
+        release()
       })
     })
     server.on('connection', (socket) => socket.unref())
