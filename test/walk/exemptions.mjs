@@ -89,7 +89,7 @@ export const exemptions = [
   },
   {
     rule: 'A ticket that was compensated for its arrival stays as it is, even if its departure is cancelled afterwards.',
-    checks: ['everybody arrives, or has an offer from where they stand'],
+    checks: ['everybody arrives, or has an offer from where they stand', 'a journey that cannot be travelled has a free way out'],
     margin: ({ booking }, { tally, isKept }) => booking.live.some((ticket) => !tally.carries(ticket) && !isKept(ticket)),
   },
   {
