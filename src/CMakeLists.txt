@@ -111,7 +111,7 @@ chepiao_library(identity/oidc
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/documents
-  PUBLIC platform/i18n
+  PUBLIC catalog/fare platform/i18n
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/trips

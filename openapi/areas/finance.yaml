@@ -183,7 +183,7 @@ schemas:
                 properties:
                   account:
                     type: string
-                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill, counter_tenders, agency_funds]
+                    enum: [sandbox, customer_funds, revenue, fees, alipay, wechat_pay, stripe, counter, balances, payouts, reversals, vouchers, goodwill, counter_tenders, opening_balances, agency_funds]
                   balance: {$ref: Money}
                   change: {$ref: Money}
       next_cursor: {type: [string, "null"]}

@@ -12,6 +12,7 @@
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_view.h"
 #include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_versions/catalog_country.h"
 #include "planning/catalog_versions/selling_settings.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/text/nearest_name.h"
@@ -45,8 +46,8 @@ json::object tax_rate_json(std::string const& from,
 
 json::object invoice_values(invoice_terms const& terms) {
   auto rates = json::array{};
-  for (auto const& rate : terms.taxes) {
-    rates.emplace_back(tax_rate_json(rate.from, rate.permille, rate.products));
+  for (auto const& rate : terms.taxes.rates) {
+    rates.emplace_back(tax_rate_json(to_text(rate.from), rate.permille, rate.products));
   }
   return {{"seller-name", text_or_null(terms.seller.name)},
           {"seller-tax-number", text_or_null(terms.seller.tax_number)},
@@ -61,10 +62,12 @@ json::object values_with(catalog_bundle const& content,
   auto const& network = *content.schedule;
   auto out = json::object{{"name", network.name},
                           {"url", text_or_null(network.operator_url)},
+                          {"country", country_of(content)},
                           {"currency", network.money.text()},
                           {"zone", network.operator_zone}};
-  auto const invoice =
-      invoice_values(content.invoice_terms.empty() ? invoice_terms{} : invoice_terms_of(content));
+  auto terms = invoice_terms_of(content);
+  if (content.invoice_terms.empty()) terms.seller.name.clear();
+  auto const invoice = invoice_values(terms);
   out.insert(invoice.begin(), invoice.end());
   for (auto const& row : selling_setting_table()) {
     out[row.name] = selling_value(row, sale, changes);
@@ -76,8 +79,15 @@ json::object text_json(setting_text const& text) {
   return {{"en", text.en}, {"zh", text.zh}};
 }
 
-json::object description_of(general_setting const& row, selling_settings const&) {
-  auto const defaults = invoice_values({});
+std::string default_seller_country(catalog_bundle content) {
+  content.invoice_terms.clear();
+  return country_of(content);
+}
+
+json::object description_of(general_setting const& row, catalog_bundle const& content) {
+  auto defaults = invoice_values({});
+  defaults["country"] = implied_country(content);
+  defaults["seller-country"] = default_seller_country(content);
   auto const* const usual = defaults.if_contains(row.name);
   auto out =
       json::object{{"type", row.type}, {"default", usual != nullptr ? *usual : json::value{}}};
@@ -88,10 +98,10 @@ json::object description_of(general_setting const& row, selling_settings const&)
   return out;
 }
 
-json::object description_of(selling_setting const& row, selling_settings const& preset) {
+json::object description_of(selling_setting const& row, catalog_bundle const& content) {
   auto sale = sale_limits{};
   auto changes = change_rules{};
-  preset.apply_to(sale, changes);
+  selling_settings::of(read_preset(content.preset)).apply_to(sale, changes);
   auto out = json::object{{"type", row.is_choice() ? "choice" : "integer"},
                           {"default", selling_value(row, sale, changes)}};
   if (row.is_choice()) {
@@ -118,7 +128,7 @@ std::set<std::string> taxable_codes(catalog_bundle const& content) {
     out.insert(each.name.code);
   }
   auto const terms = invoice_terms_of(content);
-  for (auto const& rate : terms.taxes) {
+  for (auto const& rate : terms.taxes.rates) {
     out.insert(rate.products.begin(), rate.products.end());
   }
   return out;
@@ -161,10 +171,9 @@ draft_result<json::array> read_tax_rates(field_reader const& in,
 // The document `invoice-terms`; empty if everything has its default.
 draft_result<json::object> invoice_document(field_reader const& in, catalog_bundle const& content) {
   auto const operator_name = TRY(in.text("name"));
-  auto const usual_country = invoice_party{}.country;
   auto const country = in.has("seller-country")
                            ? en16931_country(plain_code(TRY(in.text("seller-country"))))
-                           : usual_country;
+                           : std::string{};
   if (!country) {
     return in.fail("seller-country", "must be an ISO 3166-1 code such as DE",
                    "应为 ISO 3166-1 国家或地区代码，如 CN");
@@ -173,14 +182,13 @@ draft_result<json::object> invoice_document(field_reader const& in, catalog_bund
   auto const tax_number = plain_code(TRY(in.text("seller-tax-number")));
   auto const address = TRY(in.text("seller-address", 1000));
   auto rates = TRY(read_tax_rates(in, taxable_codes(content)));
-  if (name.empty() && tax_number.empty() && address.empty() && rates.empty() &&
-      *country == usual_country) {
+  if (name.empty() && tax_number.empty() && address.empty() && rates.empty() && country->empty()) {
     return {};
   }
   return json::object{{"seller", json::object{{"name", name.empty() ? operator_name : name},
                                               {"tax_number", text_or_null(tax_number)},
                                               {"address", text_or_null(address)},
-                                              {"country", *country}}},
+                                              {"country", text_or_null(*country)}}},
                       {"tax", rates.empty() ? json::value{} : json::value(std::move(rates))}};
 }
 
@@ -222,7 +230,6 @@ json::array describe_settings(catalog_bundle const& stored,
                               catalog_snapshot const& live,
                               std::vector<std::string> const& overridden) {
   auto const values = setting_values(stored);
-  auto const preset = selling_settings::of(read_preset(stored.preset));
   auto const effective = values_with(live.content, live.limits, live.changes);
   auto out = json::array{};
   auto const add = [&](auto const& row, std::string_view part, std::string const& source) {
@@ -236,7 +243,7 @@ json::array describe_settings(catalog_bundle const& stored,
     if (std::ranges::count(overridden, part) > 0) {
       item["overridden_by"] = source;
     }
-    auto const description = description_of(row, preset);
+    auto const description = description_of(row, stored);
     item.insert(description.begin(), description.end());
     out.emplace_back(std::move(item));
   };
@@ -253,6 +260,9 @@ draft_result<catalog_bundle> with_settings(catalog_bundle const& content,
                                            json::object const& changes,
                                            instant now) {
   auto values = setting_values(content);
+  // A country that nobody chose is not stored, so that it keeps following what implies it.
+  values["country"] = text_or_null(content.schedule->operator_country);
+  values["seller-country"] = text_or_null(stated_seller_country(content).value_or(""));
   for (auto const& change : changes) {
     if (!values.contains(change.key())) return reject_unknown(change.key(), values);
     values[change.key()] = change.value();

@@ -11,6 +11,7 @@
 #include "catalog/routing/change_table.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/sale_times.h"
+#include "planning/catalog_versions/catalog_country.h"
 #include "planning/catalog_versions/catalog_overrides.h"
 #include "planning/catalog_versions/selling_settings.h"
 #include "platform/text/encoding.h"
@@ -41,6 +42,7 @@ parsed_texts parse_texts(catalog_snapshot& out) {
   auto const& content = out.content;
   auto parsed = parsed_texts{};
   auto& problems = parsed.problems;
+  out.country = country_of(content);
   auto const parse = [&problems](char const* part, std::string const& text, auto const& read) {
     try {
       if (!text.empty()) {
@@ -64,7 +66,11 @@ parsed_texts parse_texts(catalog_snapshot& out) {
     out.limits.sale_times =
         read_table_text(out.schedule(), content.sale_times, "sale_times.csv", read_sale_times);
   });
-  parse("invoice_terms", content.invoice_terms, [&] { invoice_terms_of(content); });
+  parse("invoice_terms", content.invoice_terms, [&] {
+    auto const terms = invoice_terms_of(content);
+    out.taxes = terms.taxes;
+    out.taxes.home = terms.seller.country;
+  });
   parse("products", content.products, [&] {
     out.products = product_book::parse(content.products, "products.toml");
     out.products.bind(out.schedule(), out.prices());
@@ -158,9 +164,11 @@ shared_catalog build_preview(catalog_bundle content, catalog_overrides const& ov
 }
 
 invoice_terms invoice_terms_of(catalog_bundle const& content) {
-  return content.invoice_terms.empty()
-             ? invoice_terms{.seller = {.name = content.schedule->name}, .taxes = {}}
-             : invoice_terms::parse(content.invoice_terms, "invoices.toml");
+  auto terms = content.invoice_terms.empty()
+                   ? invoice_terms{.seller = {.name = content.schedule->name}, .taxes = {}}
+                   : invoice_terms::parse(content.invoice_terms, "invoices.toml");
+  if (!stated_seller_country(content)) terms.seller.country = country_of(content);
+  return terms;
 }
 
 }  // namespace chepiao

@@ -12,8 +12,6 @@
 
 namespace chepiao {
 
-inline constexpr auto kTaxPermilleMax = 500;
-
 // The code that EN 16931 has for a country, or nothing if it has none (BR-CL-14). Accepts ISO
 // 3166-1 codes in either case, and the customary UK, EL and XK.
 std::optional<std::string> en16931_country(std::string_view code);

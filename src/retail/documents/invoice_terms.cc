@@ -1,12 +1,8 @@
 #include "retail/documents/invoice_terms.h"
 
-#include <algorithm>
 #include <fstream>
 #include <iterator>
-#include <optional>
-#include <set>
 #include <stdexcept>
-#include <utility>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -30,19 +26,6 @@ invoice_party read_seller(toml_reader const& reader) {
   return out;
 }
 
-invoice_terms::rate read_rate(toml_reader const& reader) {
-  auto const& in = reader.table();
-  reader.allow_keys({"from", "permille", "products"});
-  auto const from = in["from"].value<toml::date>();
-  auto const permille = in["permille"].value<std::int64_t>();
-  if (!from || !permille || *permille < 0 || *permille > kTaxPermilleMax) {
-    reader.fail(fmt::format("tax needs a day `from`, and permille from 0 to {}", kTaxPermilleMax));
-  }
-  return {.from = fmt::format("{:04}-{:02}-{:02}", from->year, from->month, from->day),
-          .permille = static_cast<std::int32_t>(*permille),
-          .products = reader.texts("products")};
-}
-
 }  // namespace
 
 invoice_terms invoice_terms::parse(std::string_view text, std::string const& name) {
@@ -52,23 +35,13 @@ invoice_terms invoice_terms::parse(std::string_view text, std::string const& nam
                             .not_list = "{key} must be a list: [[tax]], or product codes"}};
   auto const parsed = file.parse(text);
   auto const whole = toml_reader{file, parsed};
-  whole.allow_keys({"seller", "tax"});
+  whole.allow_keys({"seller", "tax", "country", "crossing"});
   auto const* const seller = parsed["seller"].as_table();
   if (seller == nullptr) {
     whole.fail("[seller] is missing");
   }
   auto out = invoice_terms{.seller = read_seller({file, *seller}), .taxes = {}};
-  auto rated = std::set<std::pair<std::string, std::string>>{};
-  for (auto const* const tax : whole.list("tax")) {
-    auto const reader = whole.nested(*tax, "tax");
-    auto const& added = out.taxes.emplace_back(read_rate(reader));
-    for (auto const& code : added.products) {
-      if (!rated.emplace(added.from, code).second) {
-        reader.fail(fmt::format("products: {} already has a rate from {}", code, added.from));
-      }
-    }
-  }
-  std::ranges::stable_sort(out.taxes, {}, &rate::from);
+  out.taxes = tax_rules::read(whole, out.seller.country);
   return out;
 }
 
@@ -87,19 +60,7 @@ invoice_terms invoice_terms::load(std::filesystem::path const& path) {
 }
 
 std::int32_t invoice_terms::permille_on(std::string_view day, std::string_view product) const {
-  auto general = 0;
-  auto own = std::optional<std::int32_t>{};
-  for (auto const& r : taxes) {
-    if (r.from > day) {
-      continue;
-    }
-    if (r.products.empty()) {
-      general = r.permille;
-    } else if (std::ranges::find(r.products, product) != r.products.end()) {
-      own = r.permille;
-    }
-  }
-  return own.value_or(general);
+  return taxes.rate_of({.sold_on = parse_service_day(day).value(), .product = product}).permille;
 }
 
 }  // namespace chepiao

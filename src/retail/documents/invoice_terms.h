@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
-#include <vector>
 
+#include "catalog/fare/tax_rules.h"
 #include "retail/documents/paper_invoice.h"
 
 namespace chepiao {
@@ -13,13 +13,8 @@ namespace chepiao {
 // Who sells, and what part of a price is tax: DIR/invoices.toml
 // (docs/guide/tickets-and-invoices.md).
 struct invoice_terms {
-  struct rate {
-    std::string from;  // day, 2026-01-01
-    std::int32_t permille = 0;
-    std::vector<std::string> products{};  // codes; none: the general rate
-  };
   invoice_party seller;
-  std::vector<rate> taxes;  // by day
+  tax_rules taxes;
 
   // Throws std::runtime_error with the reason and where it stands.
   static invoice_terms parse(std::string_view text, std::string const& name);

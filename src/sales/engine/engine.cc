@@ -13,10 +13,12 @@
 #include "sales/booking/disruptions/booking_remedies.h"
 #include "sales/booking/disruptions/operator_moves.h"
 #include "sales/booking/money/money_views.h"
+#include "sales/booking/money/record_tax.h"
 #include "sales/booking/money/refund_routes.h"
 #include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/orders/find_stops.h"
+#include "sales/booking/orders/opening_seats.h"
 #include "sales/booking/orders/own_order.h"
 #include "sales/booking/orders/passes.h"
 #include "sales/booking/state/book.h"
@@ -81,6 +83,7 @@ result<engine::decision> engine::decide(command const& asked, instant now) const
   if (decided.events.empty()) {
     return decision{.happened = {}, .answer = decided.answer};
   }
+  record_tax(state_->rules(), decided.events, now);
   if (!std::holds_alternative<refund_past_order>(asked.body)) {
     add_refund_routes(state_->book, decided.events);
   }
@@ -235,6 +238,15 @@ result<quote_view> engine::quote(change_tickets const& asked, instant now) const
 result<quote_view> engine::quote(change_extras const& asked, instant now) const {
   return with_route(state_->book, asked.order,
                     chepiao::quote(state_->book, state_->sale(), asked, now));
+}
+
+std::vector<result<named_seat>> engine::seat_openings(std::span<opening_ticket const> tickets,
+                                                      instant now) const {
+  auto out = std::vector<result<named_seat>>{};
+  for (auto const& each : find_opening_seats(state_->book, state_->sale(), tickets, now)) {
+    out.push_back(each ? result<named_seat>{each->name} : std::unexpected{each.error()});
+  }
+  return out;
 }
 
 result<seat_map_view> engine::seat_map(departure_id departure,

@@ -9,6 +9,7 @@
 #include "platform/base/passenger_type.h"
 #include "platform/base/product_terms.h"
 #include "platform/base/service_day.h"
+#include "platform/base/tax.h"
 
 // Cards: passes and gift cards. An order buys one instead of tickets.
 
@@ -32,6 +33,7 @@ struct card_terms {
   std::uint8_t refund_fee_percent = 0;
   passenger_type holder_type{};
   coded_name holder_category{};  // as ticket_offer::passenger
+  sale_tax tax{};
   friend bool operator==(card_terms const&, card_terms const&) = default;
 };
 

@@ -158,6 +158,7 @@ struct order_reserved {
   sales_channel channel{};
   std::optional<hall_admission> admitted{};
   std::optional<promo_use> promo{};  // with `replaces`: a discount that is kept, and no new use
+  std::uint32_t accepted_terms = 0;  // the version of the shop's terms; 0: none
   friend bool operator==(order_reserved const&, order_reserved const&) = default;
 };
 
@@ -182,7 +183,9 @@ struct payment_captured {
   order_id order;
   payment_method method{};
   minor_units amount{};
-  bool is_test = false;  // in the provider's test mode
+  bool is_test = false;     // in the provider's test mode
+  bool is_opening = false;  // imported: it was paid to the operator's former system
+  bool announces_opening = false;  // the buyer is told of the import
   // The method that orders and reports show. The ledger keeps the provider, whose refunds follow.
   payment_method shown_method() const { return is_test ? payment_method::sandbox : method; }
   friend bool operator==(payment_captured const&, payment_captured const&) = default;
@@ -296,6 +299,7 @@ struct order_waitlisted {
   std::optional<added_trains> added{};
   std::optional<hall_admission> admitted{};
   std::optional<promo_use> promo{};  // the use is given back unless the order gets seats
+  std::uint32_t accepted_terms = 0;  // as in order_reserved
   friend bool operator==(order_waitlisted const&, order_waitlisted const&) = default;
 };
 
@@ -655,6 +659,7 @@ struct card_ordered {
   instant expires_at{};
   sales_channel channel{};
   card_terms card;
+  std::uint32_t accepted_terms = 0;  // as in order_reserved
   friend bool operator==(card_ordered const&, card_ordered const&) = default;
 };
 
@@ -703,7 +708,8 @@ struct voucher_adjusted {
   currency money;
   minor_units amount{};  // less than nothing: voided
   account_id staff{};
-  bool is_final = false;  // it can never be spent again, whatever goes back to it
+  bool is_final = false;    // it can never be spent again, whatever goes back to it
+  bool is_opening = false;  // an imported balance, and no goodwill
   friend bool operator==(voucher_adjusted const&, voucher_adjusted const&) = default;
 };
 

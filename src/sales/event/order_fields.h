@@ -58,7 +58,8 @@ void list_fields(auto const& codec, is<order_reserved> auto& v) {
         repeated<w::kTicketsFieldNumber>(v.tickets),
         if_present<w::kReplacesFieldNumber>(v.replaces),
         enum_or_first<w::kChannelFieldNumber, sales_channel::agency>(v.channel),
-        if_present<w::kAdmittedFieldNumber>(v.admitted), if_present<w::kPromoFieldNumber>(v.promo));
+        if_present<w::kAdmittedFieldNumber>(v.admitted), if_present<w::kPromoFieldNumber>(v.promo),
+        varint<w::kAcceptedTermsFieldNumber>(v.accepted_terms));
 }
 
 void list_fields(auto const& codec, is<order_cancelled> auto& v) {
@@ -80,7 +81,9 @@ void list_fields(auto const& codec, is<payment_captured> auto& v) {
   using w = wire::PaymentCaptured;
   codec(order<w::kOrderFieldNumber>(v.order),
         required_enum<w::kMethodFieldNumber, payment_method::voucher>(v.method),
-        varint<w::kAmountFieldNumber>(v.amount), varint<w::kTestFieldNumber>(v.is_test));
+        varint<w::kAmountFieldNumber>(v.amount), varint<w::kTestFieldNumber>(v.is_test),
+        varint<w::kOpeningFieldNumber>(v.is_opening),
+        varint<w::kAnnouncesOpeningFieldNumber>(v.announces_opening));
 }
 
 void list_fields(auto const& codec, is<order_ticketed> auto& v) {

@@ -51,6 +51,31 @@ void list_fields(auto const& codec, is<pass_use> auto& v) {
         varint<w::kTestFieldNumber>(v.is_test));
 }
 
+void list_fields(auto const& codec, is<tax_rate> auto& v) {
+  using w = wire::TaxRate;
+  codec(text<w::kCountryFieldNumber>(v.country), varint<w::kPermilleFieldNumber>(v.permille));
+  require(v.permille >= 0 && v.permille <= kTaxPermilleMax, "event: a tax rate out of range");
+}
+
+void list_fields(auto const& codec, is<tax_line> auto& v) {
+  using w = wire::TaxLine;
+  codec(required<w::kRateFieldNumber>(v.rate, "event: tax without its rate"),
+        varint<w::kBaseFieldNumber>(v.base), varint<w::kTaxFieldNumber>(v.tax),
+        varint<w::kItemFieldNumber>(v.item));
+}
+
+void list_fields(auto const& codec, is<sale_tax> auto& v) {
+  using w = wire::SaleTax;
+  codec(repeated<w::kLinesFieldNumber>(v.lines),
+        required<w::kFeesFieldNumber>(v.fees, "event: tax without the rate of fees"));
+}
+
+// Left out if it is empty.
+template <int Number>
+auto tax(is<sale_tax> auto& v) {
+  return nested<Number>([&v](auto const& inner) { list_fields(inner, v); }, !v.empty());
+}
+
 void list_fields(auto const& codec, is<ticket_offer> auto& v) {
   using w = wire::TicketOffer;
   codec(name<w::kPassengerFieldNumber>(v.passenger),
@@ -58,7 +83,7 @@ void list_fields(auto const& codec, is<ticket_offer> auto& v) {
         varint<w::kOutsideContingentFieldNumber>(v.is_outside_contingent),
         repeated<w::kExtrasFieldNumber>(v.extras), repeated<w::kDiscountsFieldNumber>(v.discounts),
         if_present<w::kPassFieldNumber>(v.pass), varint<w::kForfeitFieldNumber>(v.forfeit),
-        if_present<w::kPromoFieldNumber>(v.promo));
+        if_present<w::kPromoFieldNumber>(v.promo), tax<w::kTaxFieldNumber>(v.tax));
 }
 
 void list_fields(auto const& codec, is<shared_offer> auto& v) {
@@ -92,7 +117,7 @@ void list_fields(auto const& codec, is<card_terms> auto& v) {
         required<w::kScopeFieldNumber>(v.scope, "event: a card without its scope"),
         varint<w::kRefundFeePercentFieldNumber>(v.refund_fee_percent),
         required_enum<w::kHolderTypeFieldNumber, passenger_type::disabled>(v.holder_type),
-        name<w::kHolderCategoryFieldNumber>(v.holder_category));
+        name<w::kHolderCategoryFieldNumber>(v.holder_category), tax<w::kTaxFieldNumber>(v.tax));
 }
 
 void list_fields(auto const& codec, is<card_ordered> auto& v) {
@@ -100,7 +125,8 @@ void list_fields(auto const& codec, is<card_ordered> auto& v) {
   codec(order<w::kOrderFieldNumber>(v.order), fixed64<w::kAccountFieldNumber>(v.account),
         text<w::kCurrencyFieldNumber>(v.money), varint<w::kExpiresAtMsFieldNumber>(v.expires_at),
         enum_or_first<w::kChannelFieldNumber, sales_channel::agency>(v.channel),
-        required<w::kCardFieldNumber>(v.card, "event: an order without its card"));
+        required<w::kCardFieldNumber>(v.card, "event: an order without its card"),
+        varint<w::kAcceptedTermsFieldNumber>(v.accepted_terms));
 }
 
 void list_fields(auto const& codec, is<card_issued> auto& v) {
@@ -134,7 +160,7 @@ void list_fields(auto const& codec, is<voucher_adjusted> auto& v) {
   using w = wire::VoucherAdjusted;
   codec(fixed64<w::kVoucherFieldNumber>(v.voucher), text<w::kCurrencyFieldNumber>(v.money),
         varint<w::kAmountFieldNumber>(v.amount), fixed64<w::kStaffFieldNumber>(v.staff),
-        varint<w::kIsFinalFieldNumber>(v.is_final));
+        varint<w::kIsFinalFieldNumber>(v.is_final), varint<w::kOpeningFieldNumber>(v.is_opening));
 }
 
 void list_fields(auto const& codec, is<discount_returned> auto& v) {

@@ -14,6 +14,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
 #include "platform/base/product_terms.h"
+#include "platform/base/tax.h"
 
 // What a ticket was sold as, where that is more than the standard fare for a built-in passenger
 // type. It carries its own names, so an order shows what was sold whatever the catalog becomes.
@@ -83,6 +84,7 @@ struct ticket_offer {
   // The least that a refund keeps: what the ticket's earlier fare would not have given back.
   minor_units forfeit{};
   std::optional<promo_share> promo{};  // absent in format 3, where only the order has its code
+  sale_tax tax{};
 
   minor_units extras_price() const {
     auto sum = minor_units{};

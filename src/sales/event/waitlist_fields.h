@@ -76,7 +76,8 @@ void list_fields(auto const& codec, is<order_waitlisted> auto& v) {
         varint<w::kEndsAtMsFieldNumber>(v.ends_at), varint<w::kDepositFieldNumber>(v.deposit),
         repeated<w::kPassengersFieldNumber>(v.passengers),
         repeated<w::kWishesFieldNumber>(v.wishes), if_present<w::kAddedFieldNumber>(v.added),
-        if_present<w::kAdmittedFieldNumber>(v.admitted), if_present<w::kPromoFieldNumber>(v.promo));
+        if_present<w::kAdmittedFieldNumber>(v.admitted), if_present<w::kPromoFieldNumber>(v.promo),
+        varint<w::kAcceptedTermsFieldNumber>(v.accepted_terms));
 }
 
 void list_fields(auto const& codec, is<order_granted> auto& v) {

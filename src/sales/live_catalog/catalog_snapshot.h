@@ -1,9 +1,11 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include "catalog/bundle/catalog_bundle.h"
 #include "catalog/fare/products.h"
+#include "catalog/fare/tax_rules.h"
 #include "catalog/routing/change_rules.h"
 #include "platform/base/ids.h"
 #include "sales/command/sale_limits.h"
@@ -23,6 +25,8 @@ struct catalog_snapshot {
   change_rules changes{};
   std::shared_ptr<quota_policies const> quotas{};  // null: first come, first served
   product_book products{};                         // bound
+  tax_rules taxes{};
+  std::string country{};  // the operator's, ISO 3166-1
 
   timetable const& schedule() const { return *content.schedule; }
   tariff const& prices() const { return *content.prices; }

@@ -22,6 +22,7 @@ struct selling_rules {
   // Bound to the schedule. Null: whoever comes first has what is free.
   quota_policies const* quotas = nullptr;
   product_book const* products = &product_book::plain();  // never null
+  tax_rules const* taxes = &tax_rules::none();            // never null
 };
 
 // The snapshot must outlive them.
@@ -31,7 +32,8 @@ inline selling_rules rules_of(catalog_snapshot const& catalog) {
           .limits = catalog.limits,
           .after_sale = catalog.content.rules.get(),
           .quotas = catalog.quotas.get(),
-          .products = &catalog.products};
+          .products = &catalog.products,
+          .taxes = &catalog.taxes};
 }
 
 }  // namespace chepiao

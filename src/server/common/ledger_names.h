@@ -11,7 +11,8 @@ namespace chepiao::api {
 // The ledger's accounts on the wire, by LedgerAccount in proto/event.proto.
 inline constexpr auto kLedgerAccountNames = std::to_array<std::string_view>(
     {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
-     "balances", "payouts", "reversals", "vouchers", "goodwill", "counter_tenders"});
+     "balances", "payouts", "reversals", "vouchers", "goodwill", "counter_tenders",
+     "opening_balances"});
 static_assert(kLedgerAccountNames.size() == kEnumCount<ledger_account>);
 
 }  // namespace chepiao::api

@@ -337,10 +337,12 @@ void book::apply(payment_captured const& e, instant) {
   auto& o = orders_[slot];
   o.method = e.method;
   o.is_provider_test = e.is_test;
+  o.is_opening = e.is_opening;
   if (!waits && exchanges_.find(slot) == nullptr) {
     promos_.mark_paid(slot);
   }
-  ledger_.transfer(money(o), source_of(e.method), ledger_account::customer_funds, e.amount);
+  auto const source = e.is_opening ? ledger_account::opening_balances : source_of(e.method);
+  ledger_.transfer(money(o), source, ledger_account::customer_funds, e.amount);
   if (waits) {
     waiting_.enqueue(slot);
   }

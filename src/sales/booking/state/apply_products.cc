@@ -132,7 +132,8 @@ void book::apply(voucher_redeemed const& e, instant at) {
 void book::apply(voucher_adjusted const& e, instant at) {
   till_.apply(e, at);
   if (e.amount > minor_units{}) {
-    ledger_.transfer(e.money, ledger_account::goodwill, ledger_account::vouchers, e.amount);
+    auto const source = e.is_opening ? ledger_account::opening_balances : ledger_account::goodwill;
+    ledger_.transfer(e.money, source, ledger_account::vouchers, e.amount);
   } else {
     ledger_.transfer(e.money, ledger_account::vouchers, ledger_account::goodwill,
                      minor_units{} - e.amount);

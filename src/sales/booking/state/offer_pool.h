@@ -28,6 +28,9 @@ class offer_pool {
       }
       add(offer->promo ? static_cast<std::uint64_t>(count(offer->promo->amount)) : 0);
       add(offer->pass ? hash_of(offer->pass->pass) : 0);
+      for (auto const& each : offer->tax.lines) {
+        add(static_cast<std::uint64_t>(count(each.base)));
+      }
       return sum;
     }
     friend bool operator==(pooled const&, pooled const&) = default;

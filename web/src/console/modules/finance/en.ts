@@ -23,7 +23,7 @@ export default {
     accounts: {
       alipay: 'Alipay', balances: 'Customer balances', counter: 'Cash', customer_funds: 'Prepayments', fees: 'Fees', payouts: 'Refunds due',
       revenue: 'Ticket revenue', reversals: 'Disputes and external refunds', sandbox: 'Sandbox', stripe: 'Cards (Stripe)', wechat_pay: 'WeChat Pay',
-      counter_tenders: 'Card and other tenders', agency_funds: 'Charged to agencies and resellers, before commission',
+      counter_tenders: 'Card and other tenders', opening_balances: 'Opening balances', agency_funds: 'Charged to agencies and resellers, before commission',
       vouchers: 'Vouchers outstanding', goodwill: 'Goodwill',
     },
   },

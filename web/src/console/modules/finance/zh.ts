@@ -21,7 +21,7 @@ export default {
     accounts: {
       alipay: '支付宝', balances: '客户余额', counter: '现金', customer_funds: '预收款', fees: '手续费', payouts: '待退款',
       revenue: '票款收入', reversals: '拒付及后台退款', sandbox: '沙箱', stripe: '银行卡（Stripe）', wechat_pay: '微信支付',
-      counter_tenders: '窗口刷卡及其他', agency_funds: '代理和代售点票款（未扣佣金）',
+      counter_tenders: '窗口刷卡及其他', opening_balances: '期初余额', agency_funds: '代理和代售点票款（未扣佣金）',
       vouchers: '代金券余额', goodwill: '代金券赠送支出',
     },
   },
