@@ -284,7 +284,7 @@ schemas:
         description: Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter.
         maxLength: 32
       address: {type: string, x-unchecked: [type], maxLength: 200}
-      country: {type: string, x-unchecked: [type], description: "ISO 3166-1, two letters.", default: CN, pattern: "^[A-Za-z]{2}$"}
+      country: {type: string, x-unchecked: [type], description: "ISO 3166-1, two letters. Default: the country that ends the address, or else the operator's.", pattern: "^[A-Za-z]{2}$"}
       language:
         type: string
         enum: [zh, en, de, fr, es]
@@ -300,14 +300,16 @@ schemas:
     type: object
     required: [number, kind, date, corrects, buyer, tax_number, total, tax, order_id]
     properties:
-      number: {type: string, description: "Year, then one after the other.", examples: [2026-000012]}
+      number: {type: string, description: "Year, then one after the other. Test sales have a series of their own.", examples: [2026-000012, 2026-TEST-000003]}
       kind: {type: string, enum: [invoice, credit_note]}
       date: {type: string, format: date, x-unchecked: [format]}
       corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
       buyer: {type: string}
       tax_number: {type: string, description: Empty where none was given.}
       address: {type: string, description: The buyer's. Absent where none was given.}
+      country: {type: string, description: "The buyer's, in ISO 3166-1."}
       total: {$ref: Money}
       tax: {$ref: Money}
-      order_id: {type: string, description: The order that it belongs to.}
+      order_id: {type: string, description: "The order that it belongs to. Empty on a billing account's monthly invoice."}
+      month: {type: string, description: "Of a monthly invoice, such as `2026-12`. Its files are at `getMonthlyInvoiceFile`."}
       booking_reference: {type: string, description: Absent on invoices of the first releases.}

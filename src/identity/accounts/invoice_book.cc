@@ -20,12 +20,17 @@ cell content_cell(std::int64_t number) {
 }  // namespace
 
 std::string invoice_number_text(std::int64_t position) {
-  return fmt::format("{}-{:06}", position / kInvoicesPerYear, position % kInvoicesPerYear);
+  auto const year = position / kInvoicesPerYear;
+  auto const serial = position % kInvoicesPerYear;
+  return serial >= kTestInvoicesFrom
+             ? fmt::format("{}-TEST-{:06}", year, serial - kTestInvoicesFrom)
+             : fmt::format("{}-{:06}", year, serial);
 }
 
 std::int64_t first_invoice_after_restore(int year, instant restored_at) {
   constexpr auto kPerSecond = 30;
   constexpr auto kYearInAnyZone = milliseconds{std::chrono::days{368}};
+  static_assert(kYearInAnyZone.count() * kPerSecond / 1000 < kTestInvoicesFrom);
   constexpr auto kEarliestZone = std::chrono::hours{14};
   auto const start = std::chrono::sys_days{std::chrono::year{year} / 1 / 1} - kEarliestZone;
   auto const elapsed = std::clamp<milliseconds>(restored_at - start, {}, kYearInAnyZone);
@@ -55,6 +60,15 @@ std::vector<kept_invoice> invoice_book::latest(std::int64_t before, std::size_t 
       with_.readers.with([&](identity_db& db) { return db.invoices.latest(before, limit); }));
 }
 
+std::vector<kept_invoice> invoice_book::of_year(int year,
+                                                std::int64_t after,
+                                                std::size_t limit) const {
+  auto const start = year * kInvoicesPerYear;
+  return opened(with_.readers.with([&](identity_db& db) {
+    return db.invoices.between(std::max(after, start), start + kTestInvoicesFrom, limit);
+  }));
+}
+
 void invoice_book::keep(entry e,
                         std::move_only_function<void(result<std::vector<kept_invoice>>)> tell) {
   decide<std::vector<kept_invoice>>(
@@ -65,8 +79,10 @@ void invoice_book::keep(entry e,
           return refuse(refusal_code::not_allowed, "order_age");
         }
         if (db.invoices.of(e.order).size() == e.known) {
+          auto left = e.contents.size();
           for (auto const& content : e.contents) {
-            auto const number = std::max(db.invoices.next_number(e.year),
+            auto const series = left-- > e.tests ? invoice_series::real : invoice_series::test;
+            auto const number = std::max(db.invoices.next_number(e.year, series),
                                          first_invoice_after_restore(e.year, restored_at_));
             db.invoices.insert(
                 {.number = number, .content = with_.seals.seal(content, content_cell(number))},

@@ -14,8 +14,8 @@
 namespace chepiao {
 
 struct kept_invoice {
-  std::string number;   // "2026-000012"
-  std::string content;  // as it was given
+  std::string number;         // "2026-000012", or "2026-TEST-000012"
+  std::string content;        // as it was given
   std::int64_t position = 0;  // rises with the number
 };
 
@@ -39,6 +39,8 @@ class invoice_book {
   std::vector<kept_invoice> of(account_id) const;
   // The same for all below this position, newest first.
   std::vector<kept_invoice> latest(std::int64_t before, std::size_t limit) const;
+  // The same for a year's real series above this position, oldest first.
+  std::vector<kept_invoice> of_year(int year, std::int64_t after, std::size_t limit) const;
 
   struct entry {
     order_id order;
@@ -47,6 +49,7 @@ class invoice_book {
     std::size_t known = 0;  // how many of the order its maker knew
     std::vector<std::string> contents;
     instant ordered_at = instant::max();
+    std::size_t tests = 0;  // how many of the last contents belong to the test series
   };
   // With the next numbers, all or none. Nothing is kept when the order has others by now: its maker
   // looks again. Answers with all of the order, when they are durable. Refusal: not_allowed

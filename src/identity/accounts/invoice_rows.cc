@@ -11,6 +11,8 @@ invoice_rows::invoice_rows(sql::connection& db)
           db.prepare("SELECT number, content FROM invoices WHERE account = ? ORDER BY number")},
       latest_{db.prepare(
           "SELECT number, content FROM invoices WHERE number < ? ORDER BY number DESC LIMIT ?")},
+      between_{db.prepare("SELECT number, content FROM invoices WHERE number > ? AND number < ?"
+                          " ORDER BY number LIMIT ?")},
       last_{db.prepare("SELECT max(number) FROM invoices WHERE number BETWEEN ? AND ?")},
       insert_{db.prepare(
           "INSERT INTO invoices (number, order_id, account, content) VALUES (?, ?, ?, ?)")} {}
@@ -39,10 +41,19 @@ std::vector<invoice_row> invoice_rows::latest(std::int64_t before, std::size_t l
   return all(latest_.bind(1, before).bind(2, static_cast<std::int64_t>(limit)));
 }
 
-std::int64_t invoice_rows::next_number(int year) {
+std::vector<invoice_row> invoice_rows::between(std::int64_t after,
+                                               std::int64_t before,
+                                               std::size_t limit) {
+  auto const reset = reset_after{between_};
+  return all(between_.bind(1, after).bind(2, before).bind(3, static_cast<std::int64_t>(limit)));
+}
+
+std::int64_t invoice_rows::next_number(int year, invoice_series series) {
   auto const reset = reset_after{last_};
-  auto const none = year * kInvoicesPerYear;
-  last_.bind(1, none).bind(2, none + kInvoicesPerYear - 1).step();
+  auto const is_test = series == invoice_series::test;
+  auto const none = year * kInvoicesPerYear + (is_test ? kTestInvoicesFrom : 0);
+  auto const end = year * kInvoicesPerYear + (is_test ? kInvoicesPerYear : kTestInvoicesFrom);
+  last_.bind(1, none).bind(2, end - 1).step();
   return (last_.is_null(0) ? none : last_.integer(0)) + 1;
 }
 

@@ -24,6 +24,10 @@ CREATE INDEX invoices_of_account ON invoices (account, number);
 
 inline constexpr auto kInvoicesPerYear = std::int64_t{1'000'000'000};
 
+// Test sales have a series of their own, in the part of each year's numbers that begins here.
+inline constexpr auto kTestInvoicesFrom = std::int64_t{960'000'000};
+enum class invoice_series : std::uint8_t { real, test };
+
 struct invoice_row {
   std::int64_t number = 0;
   std::vector<std::byte> content;  // sealed for {"invoices.content", number}
@@ -38,8 +42,10 @@ class invoice_rows {
   std::vector<invoice_row> of(order_id);
   std::vector<invoice_row> of(account_id);
   std::vector<invoice_row> latest(std::int64_t before, std::size_t limit);  // newest first
-  // The next one of that year, from 1.
-  std::int64_t next_number(int year);
+  // Those above `after` and below `before`, oldest first.
+  std::vector<invoice_row> between(std::int64_t after, std::int64_t before, std::size_t limit);
+  // The next one of that year and series, from 1.
+  std::int64_t next_number(int year, invoice_series = invoice_series::real);
   void insert(invoice_row const&, order_id, account_id);
 
  private:
@@ -48,6 +54,7 @@ class invoice_rows {
   sql::statement of_order_;
   sql::statement of_account_;
   sql::statement latest_;
+  sql::statement between_;
   sql::statement last_;
   sql::statement insert_;
 };

@@ -11,6 +11,7 @@ namespace chepiao {
 namespace {
 
 std::string receipt_label(translator const& t, cash_receipt::line const& line) {
+  if (line.is_on_account) return t(line.is_payout ? "receipt.credited" : "receipt.charged");
   if (line.tender.empty()) return t(line.is_payout ? "receipt.refunded_cash" : "receipt.paid_cash");
   if (line.tender_name.empty())
     return t(line.is_payout ? "receipt.refunded_card" : "receipt.paid_card");
@@ -41,6 +42,9 @@ void add_roll_ticket(slip_layout& slip,
     slip.add_pair("", t.document);
   }
   slip.add_pair(l.price, t.passenger_kind + "  " + t.price);
+  for (auto const& [label, amount] : t.taxes) {
+    slip.add_pair(label, amount, 8);
+  }
   for (auto const& detail : t.details) {
     slip.add_text(detail, 9, true);
   }
@@ -78,6 +82,7 @@ void add_receipt(slip_layout& slip,
   }
   for (auto const& line : receipt.lines) {
     slip.add_pair(receipt_label(t, line), line.amount, 10, true);
+    if (line.is_on_account) slip.add_text(line.tender_name, 9);
     slip.add_text(line.time, 8);
   }
   for (auto const& [label, amount] : receipt.elsewhere) {
@@ -99,6 +104,9 @@ void add_receipt(slip_layout& slip,
     slip.add_pair(t("receipt.change"), receipt.change);
   }
   slip.add_rule();
+  if (std::ranges::any_of(receipt.lines, &cash_receipt::line::is_on_account)) {
+    slip.add_text(t("receipt.on_account"), 9);
+  }
   if (!receipt.reseller.empty()) {
     slip.add_text(t("receipt.reseller", {{"name", receipt.reseller}}), 9);
   }

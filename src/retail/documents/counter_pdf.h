@@ -16,8 +16,9 @@ struct cash_receipt {
     std::string time;
     bool is_payout = false;
     std::string amount;
-    std::string tender{};       // its code; empty: cash
-    std::string tender_name{};  // empty for cash and card
+    std::string tender{};        // its code; empty: cash
+    std::string tender_name{};   // empty for cash and card
+    bool is_on_account = false;  // of a billing account, which `tender_name` names
   };
   std::vector<line> lines;  // none: no receipt is printed
   std::string tendered;     // for the last cash payment; empty if unknown, like `change`
@@ -29,7 +30,7 @@ struct cash_receipt {
   using labelled_amount = std::pair<std::string, std::string>;
   std::vector<labelled_amount> elsewhere{};  // with `lines`, they add up to the total
   std::string total{};
-  std::vector<labelled_amount> taxes{};
+  std::vector<printed_tax> taxes{};
   invoice_party seller{};
 };
 

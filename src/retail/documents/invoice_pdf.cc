@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "platform/base/currency_digits.h"
 #include "platform/i18n/local_format.h"
@@ -70,7 +72,15 @@ void draw_amount(page_pen& p, double right, double y, std::string_view amount, b
   p.text(right - block.width, y, block);
 }
 
-double draw_head(page_pen& p, paper_invoice const& i) {
+// The notice that a page belongs to a test, above and below everything else.
+void draw_test_notice(page_pen& p, language in) {
+  auto const notice =
+      p.fit(invoice_text("invoice.test", in), {.size = 11, .bold = true}, {kRight - kLeft, 20});
+  p.text(kLeft, 22, notice);
+  p.text(kLeft, kPageHeight - 34, notice);
+}
+
+double draw_head(page_pen& p, paper_invoice const& i, int page) {
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
   p.text(kLeft, 44,
          p.fit(invoice_text(is_invoice ? "invoice.title" : "invoice.credit_note", i.in),
@@ -78,7 +88,19 @@ double draw_head(page_pen& p, paper_invoice const& i) {
   p.text_before(kRight, 44, i.number, {.size = 14, .bold = true});
   auto const day = parse_service_day(i.date);
   p.text_before(kRight, 64, day ? numeric_date(*day, i.in) : i.date, {.size = 10});
-  p.text(kLeft, 76, invoice_text("ticket.order", i.in) + "  " + i.order, kSmall);
+  if (i.is_test) {
+    draw_test_notice(p, i.in);
+  }
+  if (i.period) {
+    p.text(kLeft, 76,
+           invoice_text("invoice.period", i.in) + "  " + numeric_date(i.period->first, i.in) +
+               " – " + numeric_date(i.period->last, i.in),
+           {.size = 8, .bold = true});
+    p.text_before(kRight, 89, invoice_text("invoice.page", i.in) + "  " + std::to_string(page),
+                  kSmall);
+  } else if (!i.order.empty()) {
+    p.text(kLeft, 76, invoice_text("ticket.order", i.in) + "  " + i.order, kSmall);
+  }
   if (!i.reference.empty()) {
     p.text(kLeft, 87, invoice_text("ticket.reference", i.in) + "  " + i.reference,
            {.size = 8, .bold = true});
@@ -103,8 +125,9 @@ void draw_sum(page_pen& p, double y, std::string_view name, std::string const& a
   draw_amount(p, kRight, y, amount, bold);
 }
 
-std::string rate_text(std::int32_t permille, language in) {
-  return local_decimal(permille, 1, in) + " %";
+// "DE 7.0 %"
+std::string rate_text(std::string const& country, std::int32_t permille, language in) {
+  return (country.empty() ? "" : country + " ") + local_decimal(permille, 1, in) + " %";
 }
 
 // A credit note stores positive amounts, as EN 16931 has them, which a reader would take for a
@@ -117,49 +140,118 @@ std::string invoice_amount(minor_units amount, paper_invoice const& i) {
   return local_decimal(count(with_invoice_sign(amount, i)), minor_digits(i.money), i.in);
 }
 
-void draw_sums(page_pen& p, paper_invoice const& i, double y) {
-  constexpr auto kSumHeight = 18.0;
-  auto const rates = i.subtotals();
-  if (y + kSumHeight * static_cast<double>(rates.size()) > kPageHeight - 80) {
-    p.next_page();
-    y = draw_head(p, i);
+// The labels and values that tell how to pay.
+std::vector<std::pair<std::string, std::string>> payment_rows(paper_invoice const& i) {
+  auto out = std::vector<std::pair<std::string, std::string>>{};
+  if (!i.unpaid) {
+    return out;
   }
-  p.line(kLeft, y + 2, kRight - kLeft);
-  y += 12;
-  draw_sum(p, y, invoice_text("invoice.net_total", i.in), invoice_amount(i.net(), i), false);
-  for (auto const& each : rates) {
-    y += kSumHeight;
-    auto const base = rates.size() > 1 ? " × " + invoice_amount(each.net, i) : "";
-    auto const name =
-        invoice_text("invoice.tax", i.in) + " " + rate_text(each.permille, i.in) + base;
-    if (i.is_taxed()) {
-      draw_sum(p, y, name, invoice_amount(each.gross - each.net, i), false);
-    } else {
-      draw_sum(p, y, invoice_text("invoice.untaxed", i.in), "", false);
-    }
+  auto const add = [&](std::string_view key, std::string value) {
+    if (!value.empty()) out.emplace_back(invoice_text(key, i.in), std::move(value));
+  };
+  if (i.what == paper_invoice::kind::invoice) {
+    auto const& to = i.unpaid->to;
+    add("invoice.payable", printed_money(i.gross(), i.money, i.in));
+    add("invoice.due", numeric_date(i.unpaid->due, i.in));
+    add(is_iban(to.iban) ? "invoice.iban" : "invoice.account", printed_account(to.iban));
+    add("invoice.bic", to.bic);
+    add("invoice.bank", to.bank);
+  } else {
+    add("invoice.set_off", printed_money(i.gross(), i.money, i.in));
   }
-  draw_sum(p, y + 20, invoice_text("invoice.total", i.in),
-           printed_money(with_invoice_sign(i.gross(), i), i.money, i.in), true);
+  add("invoice.payment_reference", i.payment_reference());
+  return out;
 }
 
-void draw(page_pen& p, paper_invoice const& i) {
-  auto const has_several_rates = i.subtotals().size() > 1;
-  auto y = draw_head(p, i);
-  for (auto const& l : i.lines) {
-    auto const text =
-        has_several_rates ? l.text + ", " + rate_text(i.permille_of(l), i.in) : l.text;
-    auto const item = p.fit(item_in_reading_order(text), {.size = 10}, kItemRoom);
-    if (y + item.height > kItemsBottom) {
-      p.next_page();
-      y = draw_head(p, i);
-    }
-    p.text(kLeft, y, item);
-    draw_amount(p, kNetColumn, y, invoice_amount(l.net, i));
-    draw_amount(p, kRight, y, invoice_amount(l.gross, i));
-    y += item.height + kItemGap;
+// One invoice, on as many pages as it needs. Each page has the whole heading.
+class invoice_pages {
+ public:
+  invoice_pages(page_pen& p, paper_invoice const& i) : p_{p}, i_{i}, rates_{i.subtotals()} {}
+
+  void draw() {
+    y_ = draw_head(p_, i_, page_);
+    draw_items();
+    draw_sums();
+    draw_payment();
   }
-  draw_sums(p, i, y);
-}
+
+ private:
+  void make_room(double height, double bottom) {
+    if (y_ + height > bottom) {
+      p_.next_page();
+      y_ = draw_head(p_, i_, ++page_);
+    }
+  }
+
+  void draw_items() {
+    for (auto const& l : i_.lines) {
+      auto text = l.booking.empty() ? l.text : l.booking + ", " + l.text;
+      if (rates_.size() > 1) {
+        text += ", " + rate_text(l.country, i_.permille_of(l), i_.in);
+      }
+      auto const item = p_.fit(item_in_reading_order(text), {.size = 10}, kItemRoom);
+      make_room(item.height, kItemsBottom);
+      p_.text(kLeft, y_, item);
+      draw_amount(p_, kNetColumn, y_, invoice_amount(l.net, i_));
+      draw_amount(p_, kRight, y_, invoice_amount(l.gross, i_));
+      y_ += item.height + kItemGap;
+    }
+  }
+
+  void draw_sums() {
+    constexpr auto kSumHeight = 18.0;
+    auto const is_taxed = i_.is_taxed();
+    auto const rows = is_taxed ? rates_.size() : 1;
+    make_room(kSumHeight * static_cast<double>(rows), kPageHeight - 80);
+    p_.line(kLeft, y_ + 2, kRight - kLeft);
+    y_ += 12;
+    draw_sum(p_, y_, invoice_text("invoice.net_total", i_.in), invoice_amount(i_.net(), i_), false);
+    if (is_taxed) {
+      for (auto const& each : rates_) {
+        y_ += kSumHeight;
+        auto const base = rates_.size() > 1 ? " × " + invoice_amount(each.net, i_) : "";
+        auto const rate = rate_text(each.country, each.permille, i_.in);
+        draw_sum(p_, y_, invoice_text("invoice.tax", i_.in) + " " + rate + base,
+                 invoice_amount(each.tax(), i_), false);
+      }
+    } else {
+      y_ += kSumHeight;
+      draw_sum(p_, y_, invoice_text("invoice.untaxed", i_.in), "", false);
+    }
+    y_ += 20;
+    draw_sum(p_, y_, invoice_text("invoice.total", i_.in),
+             printed_money(with_invoice_sign(i_.gross(), i_), i_.money, i_.in), true);
+  }
+
+  void draw_payment() {
+    constexpr auto kRowHeight = 17.0;
+    constexpr auto kPadding = 10.0;
+    constexpr auto kValueLeft = kLeft + 190;
+    auto const rows = payment_rows(i_);
+    if (rows.empty()) {
+      return;
+    }
+    auto const height = kRowHeight * static_cast<double>(rows.size()) + 2 * kPadding;
+    y_ += 34;
+    make_room(height, kPageHeight - 42);
+    p_.frame(kLeft, y_, kRight - kLeft, height);
+    y_ += kPadding;
+    for (auto const& [label, value] : rows) {
+      p_.text(kLeft + kPadding, y_,
+              p_.fit(label, {.size = 10}, {kValueLeft - kLeft - 2 * kPadding, kRowHeight}));
+      p_.text(
+          kValueLeft, y_,
+          p_.fit(value, {.size = 10, .bold = true}, {kRight - kPadding - kValueLeft, kRowHeight}));
+      y_ += kRowHeight;
+    }
+  }
+
+  page_pen& p_;
+  paper_invoice const& i_;
+  std::vector<tax_subtotal> const rates_;
+  int page_ = 1;
+  double y_ = 0;
+};
 
 }  // namespace
 
@@ -170,7 +262,7 @@ std::string pdf_of(std::span<paper_invoice const> all) {
       if (&i != all.data()) {
         p.next_page();
       }
-      draw(p, i);
+      invoice_pages{p, i}.draw();
     }
   });
 }

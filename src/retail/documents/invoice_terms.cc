@@ -15,7 +15,7 @@ namespace {
 
 invoice_party read_seller(toml_reader const& reader) {
   auto const& in = reader.table();
-  reader.allow_keys({"name", "tax_number", "address", "country"});
+  reader.allow_keys({"name", "tax_number", "address", "country", "iban", "bic", "bank"});
   auto out = invoice_party{.name = in["name"].value_or(std::string{}),
                            .tax_number = in["tax_number"].value_or(std::string{}),
                            .address = in["address"].value_or(std::string{}),
@@ -26,13 +26,26 @@ invoice_party read_seller(toml_reader const& reader) {
   return out;
 }
 
+bank_account read_bank_account(toml_reader const& seller) {
+  auto out = bank_account{.iban = compact_bank_code(seller.text("iban")),
+                          .bic = compact_bank_code(seller.text("bic")),
+                          .bank = seller.text("bank")};
+  if (!out.iban.empty() && !is_iban(out.iban) && !is_account_number(out.iban)) {
+    seller.fail("iban must be an IBAN with the right check digits, or an account number in digits");
+  }
+  if (!out.bic.empty() && !is_bic(out.bic)) {
+    seller.fail("bic must be a BIC of 8 or 11 characters, such as COBADEFFXXX");
+  }
+  return out;
+}
+
 }  // namespace
 
 invoice_terms invoice_terms::parse(std::string_view text, std::string const& name) {
   auto const file =
       toml_file{.name = name,
-                .dialect = {.not_table = "each tax is a table: [[tax]]",
-                            .not_list = "{key} must be a list: [[tax]], or product codes"}};
+                .dialect = {.not_table = "{key} must be a table: [[{key}]]",
+                            .not_list = "{key} must be a list of tables or of codes"}};
   auto const parsed = file.parse(text);
   auto const whole = toml_reader{file, parsed};
   whole.allow_keys({"seller", "tax", "country", "crossing"});
@@ -42,6 +55,7 @@ invoice_terms invoice_terms::parse(std::string_view text, std::string const& nam
   }
   auto out = invoice_terms{.seller = read_seller({file, *seller}), .taxes = {}};
   out.taxes = tax_rules::read(whole, out.seller.country);
+  out.bank = read_bank_account({file, *seller});
   return out;
 }
 

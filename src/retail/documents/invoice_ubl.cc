@@ -1,8 +1,10 @@
 #include "retail/documents/invoice_ubl.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -13,8 +15,8 @@
 #include "platform/text/utf8.h"
 #include "retail/documents/invoice_rules.h"
 
-// The names of the business terms (BT-...) are those of EN 16931-1. What is paid by card or wallet
-// is paid when the invoice is written: nothing is due.
+// The names of the business terms (BT-...) are those of EN 16931-1. An invoice for a sale that was
+// paid at once has its total as the prepaid amount, and nothing is due.
 
 namespace chepiao {
 namespace {
@@ -36,7 +38,9 @@ std::string xml_content(std::string_view value) {
 class document {
  public:
   explicit document(paper_invoice const& i)
-      : of_{i}, digits_{std::min(minor_digits(i.money), kUblDigitsMax)} {}
+      : of_{i}, digits_{std::min(minor_digits(i.money), kUblDigitsMax)}, is_taxed_{i.is_taxed()} {}
+
+  bool is_taxed() const { return is_taxed_; }
 
   // The amount in the decimals that the document allows.
   std::int64_t rounded(minor_units value) const {
@@ -53,8 +57,8 @@ class document {
     money(name, decimal_text(rounded_value, digits_));
   }
   void unit_price(minor_units value) { money("PriceAmount", amount_text(value, of_.money)); }
-  void quantity(std::string_view name) {
-    out_ += fmt::format(R"(<cbc:{0} unitCode="C62">1</cbc:{0}>)", name);  // one piece
+  void quantity(std::string_view name, int pieces) {
+    out_ += fmt::format(R"(<cbc:{0} unitCode="C62">{1}</cbc:{0}>)", name, pieces);
   }
   template <typename Write>
   void group(std::string_view name, Write const& write) {
@@ -81,15 +85,15 @@ class document {
 
   paper_invoice const& of_;
   int digits_;
+  bool is_taxed_;
   std::string out_;
 };
 
 // S: at a rate; Z: at a rate of 0; O: outside of the tax, which must be the whole invoice
 // (BR-O-11).
-void write_category(
-    document& out, std::string_view name, paper_invoice const& i, std::int32_t permille, bool why) {
+void write_category(document& out, std::string_view name, std::int32_t permille, bool why) {
   out.group(name, [&] {
-    auto const is_taxed = i.is_taxed();
+    auto const is_taxed = out.is_taxed();
     out.text("ID", permille > 0 ? "S" : is_taxed ? "Z" : "O");
     if (is_taxed) {
       out.text("Percent", fmt::format("{}.{}", permille / 10, permille % 10));
@@ -144,15 +148,110 @@ void write_party(document& out,
   });
 }
 
+// The standard has one sum for each rate, whatever the country (BR-S-08, BR-Z-01).
+std::vector<tax_subtotal> subtotals_by_rate(paper_invoice const& i) {
+  auto out = std::vector<tax_subtotal>{};
+  for (auto const& each : i.subtotals()) {
+    auto const known = std::ranges::find(out, each.permille, &tax_subtotal::permille);
+    auto& sum = known != out.end() ? *known : out.emplace_back(tax_subtotal{each.permille});
+    sum.gross += each.gross;
+    sum.net += each.net;
+  }
+  return out;
+}
+
+// Whether the tax of each rate is near enough to that rate of its net amount. BR-S-09 allows less
+// than one unit of the currency, which the roundings of hundreds of equal tickets can exceed.
+bool is_tax_within_tolerance(paper_invoice const& i) {
+  auto const unit = rescale_amount(1, 0, minor_digits(i.money));
+  return std::ranges::all_of(subtotals_by_rate(i), [unit](tax_subtotal const& each) {
+    return std::abs(count(each.tax()) * 1000 - count(each.net) * each.permille) < unit * 950;
+  });
+}
+
 std::string exact_totals(paper_invoice const& i) {
-  return fmt::format(
-      "Amounts are rounded to two decimals. Exact amounts in {}: net {}, tax {}, total {}",
-      i.money.text(), amount_text(i.net(), i.money), amount_text(i.gross() - i.net(), i.money),
-      amount_text(i.gross(), i.money));
+  return fmt::format("{}: net {}, tax {}, total {}", i.money.text(), amount_text(i.net(), i.money),
+                     amount_text(i.gross() - i.net(), i.money), amount_text(i.gross(), i.money));
+}
+
+// "VAT by country in EUR: DE 7.0 % of 2.80 = 0.20; AT 10.0 % of 15.45 = 1.55"
+std::string tax_by_country(paper_invoice const& i) {
+  auto parts = std::vector<std::string>{};
+  for (auto const& each : i.subtotals()) {
+    parts.push_back(fmt::format("{} {} % of {} = {}", each.country, decimal_text(each.permille, 1),
+                                amount_text(each.net, i.money), amount_text(each.tax(), i.money)));
+  }
+  return fmt::format("VAT by country in {}: {}", i.money.text(), fmt::join(parts, "; "));
+}
+
+// BT-22. `written` is `i` as the standard can have it.
+void write_notes(document& out, paper_invoice const& i, paper_invoice const& written) {
+  if (i.is_test) {
+    out.text("Note", invoice_text("invoice.test", i.in));
+  }
+  if (written.lines != i.lines) {
+    out.text("Note",
+             "Tax is calculated on the total of each rate. Amounts as recorded for each "
+             "item, in " +
+                 exact_totals(i));
+  } else if (std::ranges::any_of(subtotals_by_rate(i), [&](tax_subtotal const& each) {
+               return !out.is_exact(each.net) || !out.is_exact(each.gross);
+             })) {
+    out.text("Note", "Amounts are rounded to two decimals. Exact amounts in " + exact_totals(i));
+  }
+  if (out.is_taxed() && std::ranges::any_of(i.lines, [&](invoice_line const& l) {
+        return !l.country.empty() && l.country != en16931_country(i.seller.country);
+      })) {
+    out.text("Note", tax_by_country(i));
+  }
+}
+
+void write_references(document& out, paper_invoice const& i) {
+  if (i.period) {
+    out.group("InvoicePeriod", [&] {  // BG-14
+      out.text("StartDate", to_text(i.period->first));
+      out.text("EndDate", to_text(i.period->last));
+    });
+  }
+  if (!i.order.empty()) {
+    out.group("OrderReference", [&] {
+      out.text("ID", i.order);  // BT-13
+      if (!i.reference.empty()) {
+        out.text("SalesOrderID", i.reference);  // BT-14
+      }
+    });
+  }
+  if (!i.corrects.empty()) {
+    out.group("BillingReference", [&] {  // BT-25
+      out.group("InvoiceDocumentReference", [&] { out.text("ID", i.corrects); });
+    });
+  }
+}
+
+void write_payment(document& out, paper_invoice const& i, invoice_payment const& payment) {
+  auto const is_invoice = i.what == paper_invoice::kind::invoice;
+  // A credit transfer needs an account (BR-61). UNTDID 4461: 30 is one, and 1 is "not defined".
+  auto const is_transfer = is_invoice && !payment.to.iban.empty();
+  out.group("PaymentMeans", [&] {
+    out.text("PaymentMeansCode", is_transfer ? "30" : "1");  // BT-81
+    out.text("PaymentID", i.payment_reference());            // BT-83
+    if (!is_transfer) return;
+    out.group("PayeeFinancialAccount", [&] {
+      out.text("ID", payment.to.iban);  // BT-84
+      out.text("Name", i.seller.name);  // BT-85
+      if (!payment.to.bic.empty()) {
+        out.group("FinancialInstitutionBranch", [&] { out.text("ID", payment.to.bic); });  // BT-86
+      }
+    });
+  });
+  if (!is_invoice) {
+    out.group("PaymentTerms",  // BT-20
+              [&] { out.text("Note", invoice_text("invoice.set_off", i.in)); });
+  }
 }
 
 void write_totals(document& out, paper_invoice const& i) {
-  auto const rates = i.subtotals();
+  auto const rates = subtotals_by_rate(i);
   auto net = std::int64_t{0};
   auto gross = std::int64_t{0};
   for (auto const& each : rates) {
@@ -165,7 +264,7 @@ void write_totals(document& out, paper_invoice const& i) {
       out.group("TaxSubtotal", [&] {
         out.amount("TaxableAmount", out.rounded(each.net));
         out.amount("TaxAmount", out.rounded(each.gross) - out.rounded(each.net));
-        write_category(out, "TaxCategory", i, each.permille, true);
+        write_category(out, "TaxCategory", each.permille, true);
       });
     }
   });
@@ -173,55 +272,64 @@ void write_totals(document& out, paper_invoice const& i) {
     out.amount("LineExtensionAmount", net);
     out.amount("TaxExclusiveAmount", net);
     out.amount("TaxInclusiveAmount", gross);
-    out.amount("PrepaidAmount", gross);
-    out.amount("PayableAmount", 0);
+    out.amount("PrepaidAmount", i.unpaid ? 0 : gross);
+    out.amount("PayableAmount", i.unpaid ? gross : 0);
   });
 }
 
 void write_line(document& out, paper_invoice const& i, std::size_t index, std::int64_t net) {
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
   auto const& l = i.lines[index];
+  auto const is_deduction = l.net < minor_units{};  // a price cannot be negative (BR-27)
   out.group(is_invoice ? "InvoiceLine" : "CreditNoteLine", [&] {
     out.text("ID", fmt::format("{}", index + 1));
-    out.quantity(is_invoice ? "InvoicedQuantity" : "CreditedQuantity");
+    out.quantity(is_invoice ? "InvoicedQuantity" : "CreditedQuantity", is_deduction ? -1 : 1);
     out.amount("LineExtensionAmount", net);
+    if (!l.booking.empty()) {
+      out.group("DocumentReference", [&] {  // BT-128
+        out.text("ID", l.booking);
+        out.text("DocumentTypeCode", "130");
+      });
+    }
     out.group("Item", [&] {
       out.text("Name", l.text);
-      write_category(out, "ClassifiedTaxCategory", i, i.permille_of(l), false);
+      write_category(out, "ClassifiedTaxCategory", i.permille_of(l), false);
+      if (out.is_taxed() && !l.country.empty()) {
+        out.group("AdditionalItemProperty", [&] {  // BG-32
+          out.text("Name", "VAT country");
+          out.text("Value", l.country);
+        });
+      }
     });
-    out.group("Price", [&] { out.unit_price(l.net); });
+    out.group("Price", [&] { out.unit_price(is_deduction ? minor_units{} - l.net : l.net); });
   });
 }
 
 }  // namespace
 
-std::string ubl_of(paper_invoice const& i) {
+std::string ubl_of(paper_invoice const& issued) {
+  auto i = issued;
+  if (!is_tax_within_tolerance(i)) {
+    take_tax_out(i);
+  }
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
   auto out = document{i};
-  out.text("CustomizationID", "urn:cen.eu:en16931:2017");          // BT-24
-  out.text("ID", i.number);                                        // BT-1
-  out.text("IssueDate", i.date);                                   // BT-2
+  out.text("CustomizationID", "urn:cen.eu:en16931:2017");  // BT-24
+  out.text("ID", i.number);                                // BT-1
+  out.text("IssueDate", i.date);                           // BT-2
+  if (i.unpaid && is_invoice) {
+    out.text("DueDate", to_text(i.unpaid->due));  // BT-9
+  }
   out.text(is_invoice ? "InvoiceTypeCode" : "CreditNoteTypeCode",  // BT-3
            is_invoice ? "380" : "381");
-  if (std::ranges::any_of(i.subtotals(), [&](tax_subtotal const& each) {
-        return !out.is_exact(each.net) || !out.is_exact(each.gross);
-      })) {
-    out.text("Note", exact_totals(i));  // BT-22
-  }
+  write_notes(out, issued, i);
   out.text("DocumentCurrencyCode", i.money.text());  // BT-5
-  out.group("OrderReference", [&] {
-    out.text("ID", i.order);  // BT-13
-    if (!i.reference.empty()) {
-      out.text("SalesOrderID", i.reference);  // BT-14
-    }
-  });
-  if (!i.corrects.empty()) {
-    out.group("BillingReference", [&] {  // BT-25
-      out.group("InvoiceDocumentReference", [&] { out.text("ID", i.corrects); });
-    });
-  }
+  write_references(out, i);
   write_party(out, "AccountingSupplierParty", i.seller, seller_scheme(i));
   write_party(out, "AccountingCustomerParty", i.buyer, buyer_scheme(i));
+  if (i.unpaid) {
+    write_payment(out, i, *i.unpaid);
+  }
   write_totals(out, i);
   // Rounding each rate's running sum makes the lines add up to its total (BR-CO-10, BR-S-08).
   auto sums = std::map<std::int32_t, minor_units>{};

@@ -4,13 +4,16 @@
 #include <map>
 
 #include "platform/base/bytes.h"
+#include "platform/base/tax.h"
 #include "platform/i18n/translator.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kVersion = std::uint8_t{1};  // in Chinese and English
+// The forms of stored invoices. Only the last is still written.
+constexpr auto kBilingualVersion = std::uint8_t{1};
 constexpr auto kVersionWithLanguage = std::uint8_t{2};
+constexpr auto kVersionWithRecordedTax = std::uint8_t{3};
 
 void put_party(byte_writer& out, invoice_party const& p) {
   for (auto const* text : {&p.name, &p.tax_number, &p.address, &p.country}) {
@@ -26,9 +29,66 @@ invoice_party get_party(byte_reader& in) {
   return out;
 }
 
-minor_units without_tax(minor_units gross, std::int32_t permille) {
-  auto const divisor = std::int64_t{1000} + permille;
-  return minor_units{(count(gross) * 1000 + divisor / 2) / divisor};
+// What follows the lines in versions 1 and 2. Each part may be missing.
+void get_optional_tail(byte_reader& in, paper_invoice& out) {
+  if (!in.at_end()) {
+    out.reference = in.get_text();
+  }
+  while (!in.at_end()) {
+    auto const index = in.get<std::uint32_t>();
+    if (index >= out.lines.size()) {
+      throw corrupt_bytes{"an invoice with the rate of no line"};
+    }
+    out.lines[index].own_permille = in.get<std::int32_t>();
+    out.lines[index].product = in.get_text();
+  }
+}
+
+void put_tail(byte_writer& out, paper_invoice const& i) {
+  out.put_text(i.reference);
+  for (auto const& l : i.lines) {
+    out.put(l.own_permille.has_value());
+    if (l.own_permille) out.put(*l.own_permille);
+    for (auto const* text : {&l.product, &l.country, &l.booking}) {
+      out.put_text(*text);
+    }
+  }
+  out.put(i.has_recorded_tax);
+  out.put(i.is_test);
+  out.put(i.period.has_value());
+  if (i.period) {
+    out.put(i.period->first.days);
+    out.put(i.period->last.days);
+  }
+  out.put(i.unpaid.has_value());
+  if (auto const& p = i.unpaid) {
+    out.put(p->due.days);
+    for (auto const* text : {&p->reference, &p->to.iban, &p->to.bic, &p->to.bank}) {
+      out.put_text(*text);
+    }
+  }
+}
+
+void get_tail(byte_reader& in, paper_invoice& out) {
+  auto const get_day = [&in] { return service_day{in.get<decltype(service_day::days)>()}; };
+  out.reference = in.get_text();
+  for (auto& l : out.lines) {
+    if (in.get<bool>()) l.own_permille = in.get<std::int32_t>();
+    for (auto* text : {&l.product, &l.country, &l.booking}) {
+      *text = in.get_text();
+    }
+  }
+  out.has_recorded_tax = in.get<bool>();
+  out.is_test = in.get<bool>();
+  if (in.get<bool>()) {
+    out.period = invoice_period{.first = get_day(), .last = get_day()};
+  }
+  if (in.get<bool>()) {
+    auto& p = out.unpaid.emplace(invoice_payment{.due = get_day()});
+    for (auto* text : {&p.reference, &p.to.iban, &p.to.bic, &p.to.bank}) {
+      *text = in.get_text();
+    }
+  }
 }
 
 }  // namespace
@@ -54,11 +114,22 @@ bool paper_invoice::is_taxed() const {
          std::ranges::any_of(lines, [this](invoice_line const& l) { return permille_of(l) > 0; });
 }
 
+std::string paper_invoice::payment_reference() const {
+  if (!unpaid) return "";
+  if (!unpaid->reference.empty()) return unpaid->reference;
+  return what == kind::invoice ? number : corrects;
+}
+
 std::vector<tax_subtotal> paper_invoice::subtotals() const {
   auto out = std::vector<tax_subtotal>{};
   for (auto const& l : lines) {
-    auto const known = std::ranges::find(out, permille_of(l), &tax_subtotal::permille);
-    auto& sum = known != out.end() ? *known : out.emplace_back(tax_subtotal{permille_of(l)});
+    auto const known = std::ranges::find_if(out, [&](tax_subtotal const& each) {
+      return each.permille == permille_of(l) && each.country == l.country;
+    });
+    auto& sum =
+        known != out.end()
+            ? *known
+            : out.emplace_back(tax_subtotal{.permille = permille_of(l), .country = l.country});
     sum.gross += l.gross;
     sum.net += l.net;
   }
@@ -81,12 +152,8 @@ void take_tax_out(paper_invoice& of) {
 
 std::vector<std::byte> to_bytes(paper_invoice const& i) {
   auto out = byte_writer{};
-  if (i.in == language::zh) {
-    out.put(kVersion);
-  } else {
-    out.put(kVersionWithLanguage);
-    out.put(i.in);
-  }
+  out.put(kVersionWithRecordedTax);
+  out.put(i.in);
   out.put(i.what);
   for (auto const* text : {&i.corrects, &i.date, &i.order}) {
     out.put_text(*text);
@@ -101,18 +168,7 @@ std::vector<std::byte> to_bytes(paper_invoice const& i) {
     out.put(l.gross);
     out.put(l.net);
   }
-  auto const has_own_rates = std::ranges::any_of(
-      i.lines, [](invoice_line const& l) { return l.own_permille.has_value(); });
-  if (!i.reference.empty() || has_own_rates) {
-    out.put_text(i.reference);
-  }
-  for (auto index = std::uint32_t{0}; index < i.lines.size(); ++index) {
-    if (auto const& l = i.lines[index]; l.own_permille) {
-      out.put(index);
-      out.put(*l.own_permille);
-      out.put_text(l.product);
-    }
-  }
+  put_tail(out, i);
   return out.take();
 }
 
@@ -120,10 +176,11 @@ paper_invoice invoice_in(std::span<std::byte const> bytes) {
   auto in = byte_reader{bytes};
   auto out = paper_invoice{};
   auto const version = in.get<std::uint8_t>();
-  if (version == kVersionWithLanguage) {
+  if (version != kBilingualVersion) {
     out.in = in.get<language>();
   }
-  if ((version != kVersion && version != kVersionWithLanguage) || out.in > kLanguages.back()) {
+  if (version < kBilingualVersion || version > kVersionWithRecordedTax ||
+      out.in > kLanguages.back()) {
     throw corrupt_bytes{"an invoice of another release"};
   }
   out.what = in.get<paper_invoice::kind>();
@@ -144,16 +201,10 @@ paper_invoice invoice_in(std::span<std::byte const> bytes) {
     line.net = in.get<minor_units>();
     out.lines.push_back(std::move(line));
   }
-  if (!in.at_end()) {
-    out.reference = in.get_text();
-  }
-  while (!in.at_end()) {
-    auto const index = in.get<std::uint32_t>();
-    if (index >= out.lines.size()) {
-      throw corrupt_bytes{"an invoice with the rate of no line"};
-    }
-    out.lines[index].own_permille = in.get<std::int32_t>();
-    out.lines[index].product = in.get_text();
+  if (version <= kVersionWithLanguage) {
+    get_optional_tail(in, out);
+  } else {
+    get_tail(in, out);
   }
   return out;
 }

@@ -10,6 +10,8 @@
 
 #include "platform/base/language.h"
 #include "platform/base/money.h"
+#include "platform/base/service_day.h"
+#include "retail/documents/bank_account.h"
 
 namespace chepiao {
 
@@ -23,18 +25,41 @@ struct invoice_party {
 
 struct invoice_line {
   std::string text = {};
-  minor_units gross{};  // with tax, as it was paid
-  minor_units net{};    // without
+  minor_units gross{};                            // with tax, as it was paid
+  minor_units net{};                              // without
   std::optional<std::int32_t> own_permille = {};  // in place of the invoice's rate
   std::string product = {};                       // whose rate that is
+  std::string country = {};  // where the tax is due; empty on invoices of earlier releases
+  std::string booking = {};  // its reference, on an invoice for several bookings
+
+  minor_units tax() const { return gross - net; }
   friend bool operator==(invoice_line const&, invoice_line const&) = default;
 };
 
-// The lines of an invoice that have one rate.
+// The sum of the lines that have one country and rate.
 struct tax_subtotal {
   std::int32_t permille = 0;
   minor_units gross{};
   minor_units net{};
+  std::string country = {};
+
+  minor_units tax() const { return gross - net; }
+};
+
+// The days that an invoice for several bookings covers.
+struct invoice_period {
+  service_day first{};
+  service_day last{};
+  friend bool operator==(invoice_period const&, invoice_period const&) = default;
+};
+
+// How an unpaid invoice is to be paid. A credit note that has one lowers the buyer's debt instead
+// of stating a refund, and shows only `reference`.
+struct invoice_payment {
+  service_day due{};
+  std::string reference = {};  // for the buyer to quote; empty: the invoice's number
+  bank_account to = {};
+  friend bool operator==(invoice_payment const&, invoice_payment const&) = default;
 };
 
 // An invoice, or the credit note that takes a part of one back; its amounts are positive, too.
@@ -45,7 +70,7 @@ struct paper_invoice {
   kind what{};
   std::string corrects = {};  // number of the invoice that a credit note belongs to
   std::string date = {};      // 2026-11-23
-  std::string order = {};
+  std::string order = {};     // empty on an invoice for several bookings
   invoice_party seller = {};
   invoice_party buyer = {};
   currency money = {};
@@ -53,6 +78,12 @@ struct paper_invoice {
   std::vector<invoice_line> lines = {};
   std::string reference = {};  // of the booking; empty on invoices of earlier releases
   language in = language::zh;
+  // The lines have the tax that was recorded with the sale. Earlier releases took it out of the
+  // invoice's totals, at the rates of the invoice's date.
+  bool has_recorded_tax = false;
+  bool is_test = false;  // of a sale for which no money was paid
+  std::optional<invoice_period> period = {};
+  std::optional<invoice_payment> unpaid = {};  // nothing: it was paid before it was issued
 
   minor_units gross() const;
   minor_units net() const;
@@ -60,6 +91,8 @@ struct paper_invoice {
     return l.own_permille.value_or(tax_permille);
   }
   bool is_taxed() const;
+  // What a payment must quote. Empty if nothing is due.
+  std::string payment_reference() const;
   std::vector<tax_subtotal> subtotals() const;  // in the order of their first lines
   friend bool operator==(paper_invoice const&, paper_invoice const&) = default;
 };

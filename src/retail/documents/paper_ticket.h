@@ -7,6 +7,7 @@
 
 #include "platform/base/instant.h"
 #include "platform/base/language.h"
+#include "retail/documents/included_taxes.h"
 
 namespace chepiao {
 
@@ -40,6 +41,7 @@ struct paper_ticket {
   std::vector<std::string> details = {};
   std::string proof = {};    // a sentence on what the passenger's type must carry
   std::string summary = {};  // the type, fare and extras; empty for a ticket without an offer
+  std::vector<printed_tax> taxes = {};  // that the price includes
 };
 
 // A pass or a voucher as it is printed.

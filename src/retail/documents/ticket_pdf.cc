@@ -29,6 +29,14 @@ constexpr auto kTextRight = kBarcodeLeft - 10;
 constexpr auto kColumnWidth = kTextRight - kSecondColumn;
 constexpr auto kLabelStyle = text_style{.size = 8, .grey = 0.45};
 
+std::string taxes_in_a_row(std::vector<printed_tax> const& taxes) {
+  auto out = std::string{};
+  for (auto const& [label, amount] : taxes) {
+    out += fmt::format("{}{} {}", out.empty() ? "" : " · ", label, amount);
+  }
+  return out;
+}
+
 // One ticket, laid out from top to bottom so that its height is known before it is put on a page.
 // The rooms of its texts add up to less than a page.
 class ticket_layout {
@@ -59,6 +67,7 @@ class ticket_layout {
                  add_field(kSecondColumn, y, l.ticket, t.number, 7.5));
     y += 2;
     constexpr auto kNoteRoom = text_room{kTextRight - kFirstColumn, 26};
+    y = add(kFirstColumn, y, taxes_in_a_row(t.taxes), {.size = 8}, {kNoteRoom.width, 36});
     y = add(kFirstColumn, y, fmt::format("{}", fmt::join(t.details, " · ")),
             {.size = 10, .bold = true}, {kNoteRoom.width, 46});
     y = add(kFirstColumn, y, t.proof, {.size = 9}, kNoteRoom);

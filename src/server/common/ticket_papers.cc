@@ -23,6 +23,7 @@
 #include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/calendar_legs.h"
+#include "server/common/earlier_orders.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
 #include "server/common/rail_papers.h"
@@ -155,6 +156,14 @@ std::vector<std::string> change_notes(timetable const& schedule,
     out.push_back(say("ticket.change.platform", {{"platform", status.departure_platform}}));
   }
   return out;
+}
+
+// A ticket that shows its tax can serve as an invoice, and an imported one has had its invoice.
+std::vector<printed_tax> printed_taxes(order_view const& order,
+                                       sale_tax const& tax,
+                                       paper_language language) {
+  if (order.is_opening) return {};
+  return included_taxes(tax.lines, order.money, language);
 }
 
 paper_order heading_of(order_view const& order, std::string const& operator_name) {
@@ -294,6 +303,9 @@ std::optional<paper_card> ticket_papers::pass(order_view const& order,
         numeric_date(terms.first_day, language) + " – " + numeric_date(terms.last_day, language)}});
   out.rows.emplace_back(say("ticket.pass.price"),
                         printed_money(terms.price, order.money, language));
+  auto const taxed = with_earlier_tax(order, earlier_rates, schedule);
+  std::ranges::move(printed_taxes(order, taxed.card.value().terms.tax, language),
+                    std::back_inserter(out.rows));
   std::erase_if(out.rows, [](auto const& row) { return row.second.empty(); });
   return out;
 }
@@ -341,10 +353,12 @@ paper_order ticket_papers::printed(std::span<order_view const> orders,
                                    barcode_form form) const {
   auto out = heading_of(orders.front(), operator_name);
   for (auto const& order : orders) {
+    auto const taxed = with_earlier_tax(order, earlier_rates, schedule);
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       if (is_usable(order, i) && is_known(order.routes.at(i).current())) {
         auto& added = out.tickets.emplace_back(texts_of(order, i, language));
         added.barcode = barcode(order, i, form);
+        added.taxes = printed_taxes(order, taxed.tickets[i].offer->tax, language);
       }
     }
   }

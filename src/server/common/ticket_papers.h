@@ -17,6 +17,10 @@
 #include "retail/documents/ticket_seal.h"
 #include "sales/command/reply.h"
 
+namespace chepiao {
+struct earlier_tax;
+}
+
 namespace chepiao::api {
 
 // What a barcode is written in: ours, a short text, or that of European railways.
@@ -35,6 +39,7 @@ struct ticket_papers {
   ticket_seal const& seal;
   rail_seal const& rail;
   std::string const& operator_name;
+  earlier_tax const& earlier_rates;
 
   // Can somebody travel with it? Requires a ticket of the order.
   static bool is_usable(order_view const&, std::size_t ticket);

@@ -32,8 +32,8 @@ inline payment_archive archived_payments(request_context const& c) {
 }
 
 inline ticket_papers ticket_documents(request_context const& c) {
-  return {c.schedule,      c.catalog.prices(), *c.catalog.content.rules,     c.accounts,
-          c.ticket_signer, c.rail_signer,      c.version.facts.operator_name};
+  return {c.schedule,      c.catalog.prices(), *c.catalog.content.rules,      c.accounts,
+          c.ticket_signer, c.rail_signer,      c.version.facts.operator_name, c.earlier_rates};
 }
 
 inline doorkeeper waiting_room_check(request_context const& c) {

@@ -26,6 +26,7 @@ class waiting_hall;
 class watchman;
 class wording_store;
 struct counter_services;
+struct earlier_tax;
 namespace outbound {
 class outbox;
 }
@@ -72,8 +73,9 @@ struct leader_services {
   catalog_service& catalogs;
   draft_service& drafts;
   back_office_db& records;
-  reporting_store& reporting;  // orders and departures
-  reporting_store& sums;       // cash and daily sums
+  earlier_tax const& earlier_rates;  // see with_earlier_tax()
+  reporting_store& reporting;        // orders and departures
+  reporting_store& sums;             // cash and daily sums
   chepiao::reports::report_service& reports;
   shop_store& shop;
   wording_store& wording;

@@ -34,14 +34,17 @@ result<std::vector<paper_invoice>> invoice_issuer::settle(
     order_view const& order, std::optional<invoice_request> const& buyer) const {
   auto const date = to_text(schedule.today(now));
   auto kept = stored.of(order.order);
-  auto const missing = invoice_maker{terms, schedule, read_kept(kept), date}.next(order, buyer);
+  auto const missing = invoice_maker{terms, schedule, read_kept(kept), date}.next(
+      with_earlier_tax(order, earlier_rates, schedule), buyer);
   if (!missing.empty()) {
-    auto entry = invoice_book::entry{.order = order.order,
-                                     .account = order.account,
-                                     .year = std::stoi(date),
-                                     .known = kept.size(),
-                                     .contents = {},
-                                     .ordered_at = order.created_at};
+    auto entry = invoice_book::entry{
+        .order = order.order,
+        .account = order.account,
+        .year = std::stoi(date),
+        .known = kept.size(),
+        .contents = {},
+        .ordered_at = order.created_at,
+        .tests = static_cast<std::size_t>(std::ranges::count_if(missing, &paper_invoice::is_test))};
     std::ranges::transform(missing, std::back_inserter(entry.contents), content_of);
     kept = TRY(await_result<std::vector<kept_invoice>>(
         [&](auto done) { stored.keep(std::move(entry), std::move(done)); }));

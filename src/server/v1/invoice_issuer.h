@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "identity/accounts/invoice_book.h"
+#include "server/common/earlier_orders.h"
 #include "server/v1/invoice_maker.h"
 
 namespace chepiao::api::v1 {
@@ -17,6 +18,7 @@ struct invoice_issuer {
   invoice_book& stored;
   invoice_terms const& terms;
   timetable const& schedule;
+  earlier_tax const& earlier_rates;
   instant now;
 
   // Returns all of the order's, oldest first.

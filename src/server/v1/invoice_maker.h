@@ -1,24 +1,17 @@
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
+#include "platform/base/tax.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/documents/paper_invoice.h"
 #include "sales/command/reply.h"
 
 namespace chepiao::api::v1 {
-
-// What an order stands for by now: its tickets and their extras, or its pass, and what was kept of
-// what was given back. An order that was changed for another one is invoiced there. Nothing before
-// it is ticketed, and nothing for a gift card, whose sale is no supply. The lines name their
-// products, and have no rates yet.
-std::vector<invoice_line> lines_of(order_view const&, timetable const&, language);
 
 struct invoice_request {
   invoice_party buyer;
@@ -30,6 +23,12 @@ struct invoice_request {
 // were corrected. Pure.
 class invoice_maker {
  public:
+  struct invoiced_amount {
+    minor_units gross{};
+    minor_units net{};
+  };
+  using amounts_by_rate = std::map<tax_rate, invoiced_amount>;
+
   // `kept`: oldest first. `date`: of today, 2026-11-23.
   invoice_maker(invoice_terms const&,
                 timetable const&,
@@ -39,9 +38,9 @@ class invoice_maker {
   std::vector<paper_invoice> next(order_view const&, std::optional<invoice_request> const&) const;
 
  private:
-  using amounts_by_rate = std::map<std::int32_t, minor_units>;
-
-  paper_invoice invoice_for(invoice_request const&, std::vector<invoice_line>) const;
+  paper_invoice invoice_for(order_view const&,
+                            invoice_request const&,
+                            std::vector<invoice_line>) const;
   paper_invoice note_on(paper_invoice const& open,
                         amounts_by_rate const&,
                         std::string const& text) const;

@@ -4,13 +4,25 @@
 #include "server/wiring/pipeline_journal.h"
 
 namespace chepiao::app {
+namespace {
+
+accounting::books_basis fixed_books_basis(module_environment const& env,
+                                          back_office_db& records,
+                                          journal::log& log) {
+  auto const has_history = log.end().seq > 1;  // the first row begins an epoch
+  accounting::fix_earlier_tax(records, *env.catalog.current(), has_history, env.time.now());
+  return accounting::read_books_basis(records);
+}
+
+}  // namespace
 
 back_office_module::back_office_module(module_environment const& env,
                                        journal::log& log,
                                        pipeline& sales,
                                        identity const& accounts)
     : records{env.config.folder},
-      reporting{env.config.folder, env.catalog, log},
+      basis{fixed_books_basis(env, records, log)},
+      reporting{env.config.folder, env.catalog, log, basis},
       note_cipher{staff_note_keys(accounts), env.random},
       counter{records, note_cipher, reporting.sums, sales},
       sales_{sales} {}

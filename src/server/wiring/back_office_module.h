@@ -25,6 +25,7 @@ class back_office_module final : public server_module {
   back_office_db records;
   shop_store shop{records};
   wording_store wording{records};
+  accounting::books_basis const basis;  // as it was at the start
   reporting_stores reporting;
   cipher const note_cipher;
   counter_services counter;

@@ -16,12 +16,14 @@ email_asset_source::email_asset_source(module_environment const& env,
                                        std::uint64_t journal_end,
                                        read_model_module& read_model,
                                        identity const& accounts,
-                                       shop_store const& shop)
+                                       shop_store const& shop,
+                                       earlier_tax const& earlier_rates)
     : env_{env},
       journal_end_{journal_end},
       read_model_{read_model},
       accounts_{accounts},
       shop_{shop},
+      earlier_rates_{earlier_rates},
       ticket_signer_{accounts.ticket_seed()},
       rail_signer_{accounts.ticket_seed()} {}
 
@@ -56,9 +58,9 @@ std::vector<outbound::mail_attachment> email_asset_source::files(
   std::ranges::transform(booking->orders, std::back_inserter(orders),
                          [](stored_order const& each) { return view_of(each); });
   auto const catalog = env_.catalog.current();
-  auto const papers =
-      api::ticket_papers{catalog->schedule(), catalog->prices(), *catalog->content.rules, accounts_,
-                         ticket_signer_,      rail_signer_,      catalog->schedule().name};
+  auto const papers = api::ticket_papers{
+      catalog->schedule(), catalog->prices(), *catalog->content.rules,  accounts_,
+      ticket_signer_,      rail_signer_,      catalog->schedule().name, earlier_rates_};
   auto const in = email.in;
   auto const name = to_text(reference_of(orders.front().order));
   auto out = std::vector<outbound::mail_attachment>{};

@@ -8,6 +8,7 @@
 #include "notify/outbox/letter_text.h"
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
+#include "sales/offer/earlier_tax.h"
 #include "server/wiring/sales_modules.h"
 
 namespace chepiao::app {
@@ -20,7 +21,8 @@ class email_asset_source {
                      std::uint64_t journal_end,
                      read_model_module&,
                      identity const&,
-                     shop_store const&);
+                     shop_store const&,
+                     earlier_tax const&);
 
   outbound::email_brand brand() const;
   std::vector<outbound::mail_attachment> files(outbound::letter const&) const;
@@ -31,6 +33,7 @@ class email_asset_source {
   read_model_module& read_model_;
   identity const& accounts_;
   shop_store const& shop_;
+  earlier_tax const& earlier_rates_;
   ticket_seal ticket_signer_;
   rail_seal rail_signer_;
 };

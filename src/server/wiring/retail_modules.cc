@@ -163,6 +163,7 @@ order_notices_module::order_notices_module(module_environment const& env,
                                            read_model_module& read_model,
                                            identity const& accounts,
                                            shop_store const& shop,
+                                           earlier_tax const& earlier_rates,
                                            watch_records& watch_jobs,
                                            notify_module& notify)
     : resumes_after{notify.post.letters_end(journal_end)},
@@ -179,7 +180,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .sales = &sales},
              resumes_after},
       outbox_{notify.post.box()},
-      assets_{env, journal_end, read_model, accounts, shop} {}
+      assets_{env, journal_end, read_model, accounts, shop, earlier_rates} {}
 
 void order_notices_module::start() {
   outbox_.use_assets({.brand = std::bind_front(&email_asset_source::brand, &assets_),

@@ -66,6 +66,7 @@ class order_notices_module final : public server_module {
                        read_model_module&,
                        identity const&,
                        shop_store const&,
+                       earlier_tax const&,
                        watch_records&,
                        notify_module&);
   void start() override;

@@ -113,6 +113,7 @@ server::server(server_config settings, server_overrides overrides)
                     read_model,
                     accounts.service,
                     back_office.shop,
+                    back_office.basis.earlier,
                     watch.records,
                     notify},
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
@@ -340,7 +341,7 @@ std::vector<job> server::list_daily_jobs() {
              auto const version = catalog.current();
              return api::v1::issue_credit_notes(
                  {accounts.service.invoices(), invoice_terms_of(version->content),
-                  version->schedule(), env.time.now()},
+                  version->schedule(), back_office.basis.earlier, env.time.now()},
                  *read_model.orders, jobs.stopping());
            },
        .check_bills = payments.bill_checker(*read_model.orders),

@@ -18,13 +18,15 @@ struct office {
   std::future<result<kept>> ask(std::uint64_t order,
                                 std::vector<std::string> contents,
                                 std::size_t known = 0,
-                                int year = 2026) {
+                                int year = 2026,
+                                std::size_t tests = 0) {
     auto told = std::make_shared<std::promise<result<kept>>>();
     who->invoices().keep({.order = {order, 1},
                           .account = account_id{order % 3},
                           .year = year,
                           .known = known,
-                          .contents = std::move(contents)},
+                          .contents = std::move(contents),
+                          .tests = tests},
                          [told](result<kept> r) { told->set_value(std::move(r)); });
     return told->get_future();
   }
@@ -47,6 +49,23 @@ TEST(invoice_book, numbers_without_gaps_year_by_year) {
   o.who.open_again();
   EXPECT_EQ(o.ask(500, {"a", "b"}).get().value().at(1).number, "2026-000202");
   EXPECT_EQ(o.ask(501, {"c"}, 0, 2027).get().value().at(0).number, "2027-000001");
+}
+
+TEST(invoice_book, numbers_tests_apart_and_leaves_them_out_of_a_year) {
+  auto o = office{};
+  EXPECT_EQ(o.ask(1, {"a"}, 0, 2026, 1).get().value().at(0).number, "2026-TEST-000001");
+  auto const mixed = o.ask(2, {"b", "c"}, 0, 2026, 1).get().value();
+  EXPECT_EQ(mixed.at(0).number, "2026-000001");
+  EXPECT_EQ(mixed.at(1).number, "2026-TEST-000002");
+  EXPECT_EQ(o.ask(3, {"d"}).get().value().at(0).number, "2026-000002");
+  EXPECT_EQ(o.ask(4, {"e"}, 0, 2027).get().value().at(0).number, "2027-000001");
+
+  auto const first = o.who->invoices().of_year(2026, 0, 1);
+  ASSERT_EQ(first.size(), 1U);
+  EXPECT_EQ(first[0].content, "b");
+  auto const rest = o.who->invoices().of_year(2026, first[0].position, 10);
+  ASSERT_EQ(rest.size(), 1U);
+  EXPECT_EQ(rest[0].content, "d");
 }
 
 TEST(invoice_book, moves_on_after_a_restore_until_the_year_ends) {

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "platform/base/bytes.h"
 #include "retail/documents/invoice_pdf.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/documents/invoice_ubl.h"
@@ -156,6 +157,101 @@ tax = [
   { from = 2025-01-01, permille = 70, products = ["pet"] },
 ])";
   EXPECT_THROW(invoice_terms::parse(kTerms, "invoices.toml"), std::runtime_error);
+}
+
+// As release 0.1.0 stored it, or a later one with a language, a reference and a rate of its own.
+std::vector<std::byte> earlier_invoice_bytes(bool is_later) {
+  auto out = byte_writer{};
+  out.put(static_cast<std::uint8_t>(is_later ? 2 : 1));
+  if (is_later) out.put(language::de);
+  out.put(paper_invoice::kind::invoice);
+  for (auto const* text : {"", "2026-11-23", "order", "Rail", "1", "", "CN", "Wei", "", "", "CN"}) {
+    out.put_text(text);
+  }
+  out.put_text("CNY");
+  out.put(std::int32_t{90});
+  out.put(std::uint32_t{1});
+  out.put_text("Ride");
+  out.put(minor_units{1'190});
+  out.put(minor_units{1'000});
+  if (is_later) {
+    out.put_text("K7M2QX");
+    out.put(std::uint32_t{0});
+    out.put(std::int32_t{190});
+    out.put_text("bike");
+  }
+  return out.take();
+}
+
+TEST(invoice, of_an_earlier_release_is_read_as_it_was_stored) {
+  auto expected = paper_invoice{
+      .date = "2026-11-23",
+      .order = "order",
+      .seller = {.name = "Rail", .tax_number = "1", .country = "CN"},
+      .buyer = {.name = "Wei", .country = "CN"},
+      .tax_permille = 90,
+      .lines = {{.text = "Ride", .gross = minor_units{1'190}, .net = minor_units{1'000}}}};
+  EXPECT_EQ(invoice_in(earlier_invoice_bytes(false)), expected);
+  expected.in = language::de;
+  expected.reference = "K7M2QX";
+  expected.lines[0].own_permille = 190;
+  expected.lines[0].product = "bike";
+  EXPECT_EQ(invoice_in(earlier_invoice_bytes(true)), expected);
+}
+
+// Each ticket has 0.65 of tax in 9.99, which is 0.38 cents less than 7 % of its net amount.
+paper_invoice unpaid_monthly_invoice(std::size_t tickets) {
+  auto out = some_invoice();
+  out.order.clear();
+  out.in = language::en;
+  out.has_recorded_tax = true;
+  out.lines.assign(tickets, {.text = "Ride",
+                             .gross = minor_units{999},
+                             .net = minor_units{934},
+                             .own_permille = 70,
+                             .country = "CN",
+                             .booking = "K7M2QX"});
+  auto const first = parse_service_day("2026-11-01").value();
+  out.period = invoice_period{first, first + 29};
+  out.unpaid = invoice_payment{.due = first + 44,
+                               .to = {.iban = "DE89370400440532013000", .bic = "COBADEFFXXX"}};
+  return out;
+}
+
+TEST(invoice, that_is_unpaid_says_how_and_until_when_to_pay) {
+  auto i = unpaid_monthly_invoice(2);
+  i.is_test = true;
+  auto stored = invoice_in(to_bytes(i));
+  stored.number = i.number;
+  EXPECT_EQ(stored, i);
+  auto const xml = ubl_of(i);
+  for (auto const* part :
+       {"<cbc:DueDate>2026-12-15<", "StartDate>2026-11-01<", "EndDate>2026-11-30<",
+        "PaymentMeansCode>30<", "PaymentID>2026-000012<", "ID>DE89370400440532013000<",
+        R"(PrepaidAmount currencyID="CNY">0.00<)", R"(PayableAmount currencyID="CNY">19.98<)"}) {
+    EXPECT_TRUE(xml.contains(part)) << part << "\n" << xml;
+  }
+}
+
+TEST(invoice, has_the_recorded_tax_in_xml_as_long_as_the_standard_allows_it) {
+  EXPECT_TRUE(
+      ubl_of(unpaid_monthly_invoice(200)).contains(R"(TaxAmount currencyID="CNY">130.00<)"));
+  auto const xml = ubl_of(unpaid_monthly_invoice(300));
+  EXPECT_TRUE(xml.contains(R"(TaxAmount currencyID="CNY">196.07<)")) << "BR-S-09";
+  EXPECT_TRUE(xml.contains(R"(PayableAmount currencyID="CNY">2997.00<)"));
+  EXPECT_TRUE(xml.contains("CNY: net 2802.00, tax 195.00, total 2997.00"));
+}
+
+TEST(invoice_terms, take_an_iban_or_an_account_number) {
+  auto const account = [](std::string const& iban) {
+    return invoice_terms::parse("[seller]\nname = 'A'\niban = '" + iban + "'", "invoices.toml")
+        .bank.iban;
+  };
+  EXPECT_EQ(account("gb82 west 1234 5698 7654 32"), "GB82WEST12345698765432");
+  EXPECT_EQ(account("6222 0210 0112 3456 789"), "6222021001123456789");
+  for (auto const* wrong : {"GB83WEST12345698765432", "DE89", "ask us"}) {
+    EXPECT_THROW(account(wrong), std::runtime_error) << wrong;
+  }
 }
 
 }  // namespace

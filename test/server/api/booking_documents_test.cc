@@ -248,8 +248,8 @@ TEST_F(booking_documents, invoices_add_up_after_every_kind_of_change_and_never_c
   expect_invoices_to_add_up("a new route");
   refund(fourth + "-2");
   expect_invoices_to_add_up("a refund");
-  EXPECT_EQ(first_page(get("/invoices.pdf?number=2026-000001")), issued);
-  EXPECT_THAT(first_page(get("/invoices.pdf?number=2026-000003")),
+  EXPECT_EQ(first_page(get("/invoices.pdf?number=2026-TEST-000001")), issued);
+  EXPECT_THAT(first_page(get("/invoices.pdf?number=2026-TEST-000003")),
               AllOf(HasSubstr(second), HasSubstr(reference)));
   EXPECT_EQ(text_at(get("/invoices.pdf?number=1"), "/field"), "number");
 }

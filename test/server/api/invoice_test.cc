@@ -46,7 +46,7 @@ TEST(invoice, is_the_same_when_it_is_asked_for_again) {
   EXPECT_EQ(t.seen().status, 404);
   auto const made = t.invoice();
   ASSERT_EQ(made.status, 200) << made.body;
-  EXPECT_EQ(text_at(made, "/invoices/0/number"), "2026-000001");
+  EXPECT_EQ(text_at(made, "/invoices/0/number"), "2026-TEST-000001");
   EXPECT_EQ(text_at(made, "/invoices/0/total/amount"), std::to_string(t.price));
   EXPECT_EQ(std::stoi(text_at(made, "/invoices/0/tax/amount")),
             t.price - (t.price * 1000 + 545) / 1090);
@@ -68,11 +68,11 @@ TEST(invoice, is_corrected_when_a_ticket_is_given_back) {
   ASSERT_EQ(t.client.post(t.order + "/refunds", body, as(t.wei, "r")).status, 200);
   auto const after = t.seen();
   EXPECT_EQ(text_at(after, "/invoices/1/kind"), "credit_note") << after.body;
-  EXPECT_EQ(text_at(after, "/invoices/1/corrects"), "2026-000001");
+  EXPECT_EQ(text_at(after, "/invoices/1/corrects"), "2026-TEST-000001");
   EXPECT_EQ(text_at(after, "/invoices/1/total/amount"), std::to_string(t.price / 2));
   EXPECT_EQ(t.seen().body, after.body) << "once";
-  EXPECT_NE(t.seen(".xml?number=2026-000002").body.find("<CreditNote"), std::string::npos);
-  EXPECT_EQ(t.seen(".xml?number=2026-000003").status, 404);
+  EXPECT_NE(t.seen(".xml?number=2026-TEST-000002").body.find("<CreditNote"), std::string::npos);
+  EXPECT_EQ(t.seen(".xml?number=2026-TEST-000003").status, 404);
 }
 
 TEST(invoice, for_another_buyer_takes_the_first_one_back) {
@@ -82,7 +82,7 @@ TEST(invoice, for_another_buyer_takes_the_first_one_back) {
   EXPECT_EQ(text_at(again, "/invoices/1/kind"), "credit_note");
   EXPECT_EQ(text_at(again, "/invoices/1/total/amount"), std::to_string(t.price));
   EXPECT_EQ(text_at(again, "/invoices/2/buyer"), "C Ltd");
-  EXPECT_EQ(text_at(again, "/invoices/2/number"), "2026-000003");
+  EXPECT_EQ(text_at(again, "/invoices/2/number"), "2026-TEST-000003");
 }
 
 TEST(invoice, is_for_what_was_paid_and_to_somebody) {

@@ -42,7 +42,7 @@ TEST(personal_data, is_told_whole) {
   EXPECT_EQ(text_at(told, "/travellers/0/document_number"), "11010519491231002X");
   EXPECT_EQ(text_at(told, "/orders/0/order_id"), order);
   EXPECT_EQ(text_at(told, "/all_orders"), "true");
-  EXPECT_NE(text_at(told, "/invoices/0").find("2026-000001"), std::string::npos);
+  EXPECT_NE(text_at(told, "/invoices/0").find("2026-TEST-000001"), std::string::npos);
 }
 
 TEST(own_travellers, are_named_chosen_and_taken_off) {

@@ -79,7 +79,7 @@ export default async function ({ open, step, t, language }) {
     await field(t('invoice.name')).fill('Smith & <Sons>')
     await inspect('invoice')
     const [file] = await Promise.all([page.waitForEvent('download'), button(t('invoice.save')).click()])
-    assert.match(file.suggestedFilename(), /^\d{4}-\d{6}\.pdf$/)
+    assert.match(file.suggestedFilename(), /^\d{4}-TEST-\d{6}\.pdf$/)
     await dialog.waitFor({ state: 'detached' })
   })
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -9,12 +10,14 @@
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
 #include "platform/text/scan.h"
+#include "retail/documents/included_taxes.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/event/tender_names.h"
+#include "server/common/earlier_orders.h"
 #include "server/console/counter/reseller_cash.h"
 #include "server/console/counter/shift_view.h"
 #include "server/endpoint/booking_access.h"
-#include "server/v1/invoice_maker.h"
+#include "server/v1/invoice_lines.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -57,35 +60,29 @@ void add_receipt_total(cash_receipt& out,
   out.total = printed_money(total, unit, in);
 }
 
-// At the rates of the day of each order's sale.
 void add_receipt_taxes(cash_receipt& out,
                        request_context const& c,
                        found_booking const& booking,
                        language in) {
-  auto taxed = paper_invoice{};
+  auto lines = std::vector<tax_line>{};
   for (auto const& order : booking.orders) {
-    auto const day = to_text(c.schedule.today(order.created_at));
-    for (auto& line : v1::lines_of(order, c.schedule, in)) {
-      line.own_permille = c.version.invoicing.permille_on(day, line.product);
-      taxed.lines.push_back(std::move(line));
+    auto const taxed = with_earlier_tax(order, c.earlier_rates, c.schedule);
+    for (auto const& l : v1::lines_of(taxed, c.schedule, in)) {
+      lines.push_back(
+          {.rate = {l.country, l.own_permille.value_or(0)}, .base = l.net, .tax = l.tax()});
     }
   }
-  if (taxed.lines.empty()) return;
-  take_tax_out(taxed);
-  for (auto const& rate : taxed.subtotals()) {
-    if (rate.permille == 0) continue;
-    out.taxes.emplace_back(
-        translator{in}("receipt.tax", {{"rate", local_decimal(rate.permille, 1, in)}}),
-        printed_money(rate.gross - rate.net, booking.orders.front().money, in));
-  }
+  out.taxes = included_taxes(lines, booking.orders.front().money, in);
 }
 
 std::vector<cash_movement> receipt_movements(request_context const& c,
                                              std::span<order_view const> orders,
                                              std::optional<reseller_cash> const& reseller) {
   auto out = as_corrected(order_cash_movements(c, orders));
-  if (!reseller) return out;
-  for (auto const& each : reseller->movements) {
+  auto of_accounts = billed_movements_of(c, orders.front());
+  if (reseller) std::ranges::copy(reseller->movements, std::back_inserter(of_accounts));
+  if (of_accounts.empty()) return out;
+  for (auto const& each : of_accounts) {
     if (std::ranges::count(orders, each.order, &order_view::order) > 0) out.push_back(each);
   }
   std::ranges::stable_sort(out, {}, &cash_movement::at);
@@ -114,7 +111,8 @@ result<cash_receipt> receipt_of(request_context const& c,
                          .amount = printed_money(
                              is_payout ? minor_units{} - each.amount : each.amount, each.money, in),
                          .tender = each.tender.code,
-                         .tender_name = each.tender.name});
+                         .tender_name = each.tender.name,
+                         .is_on_account = each.tender.code == kOnAccountCode});
     out.is_void = out.is_void || each.kind == cash_kind::voided;
     if (!is_payout && (each.tender.is_cash() || each.tender.code == kAgencyFundsCode)) {
       paid = each.amount;
