@@ -77,6 +77,9 @@ actions:
   setBalance:
     en: "{change/changed} the balance of {path.0}[ from {request.was:money}][ to {request.balance:money}]"
     zh: "调整 {path.0} 的余额[，原为 {request.was:money}][，改为 {request.balance:money}]"
+  putChartOfAccounts: {en: "{edit/edited} the chart of accounts", zh: "修改会计科目"}
+  closeAccountingMonth: {en: "{close/closed} the books of {path.0}", zh: "月结 {path.0}"}
+  exportAccountingMonth: {en: "{download/downloaded} the books of {path.0}", zh: "导出 {path.0} 的账务"}
   approveRequest:
     en: "{approve/approved} request {path.0}[ by {result.requested_by.username}][ for {result.amount:money}][{result.status=failed}, which then failed]"
     zh: "批准申请 {path.0}[，申请人 {result.requested_by.username}][，金额 {result.amount:money}][{result.status=failed}，但执行失败]"
@@ -94,6 +97,7 @@ actions:
   claimAnyCompensation: {en: "{claim/claimed} compensation for a delay in booking {booking}", zh: "为预订 {booking} 领取晚点补偿"}
   setCompensationScheme: {en: "{change/changed} the compensation scheme", zh: "修改晚点补偿方案"}
   setDepartureCause: {en: "{record/recorded} the cause of the delay of {path.0:departure}", zh: "登记 {path.0:departure} 的晚点原因"}
+  runImport: {en: "{send/sent} a file of {path.0:term} for moving in", zh: "提交{path.0:term}迁入文件"}
   createPromoCode: {en: "{create/created} [the promo code {result.code}|a promo code]", zh: "创建优惠码[ {result.code}]"}
   editPromoCode: {en: "{change/changed} the promo code {path.0}", zh: "修改优惠码 {path.0}"}
   disablePromoCode: {en: "{switch/switched} off the promo code {path.0}", zh: "停用优惠码 {path.0}"}
@@ -272,6 +276,14 @@ actions:
   deleteMember: {en: "{delete/deleted} the agency user {path.0}", zh: "删除代理用户 {path.0}"}
   setMemberContact: {en: "{change/changed} the contact details of the agency user {path.0}", zh: "修改代理用户 {path.0} 的联系信息"}
   setOwnContact: {en: "{change/changed} their contact details", zh: "修改自己的联系信息"}
+  createBillingAccount: {en: "{add/added} a billing account", zh: "添加月结客户"}
+  updateBillingAccount: {en: "{change/changed} the billing account {path.0}", zh: "修改月结客户 {path.0}"}
+  recordBillingPayment: {en: "{record/recorded} a payment of the billing account {path.0}", zh: "登记月结客户 {path.0} 的付款"}
+  reverseBillingPayment: {en: "{reverse/reversed} a payment of the billing account {path.0}", zh: "冲销月结客户 {path.0} 的付款"}
+  issueMonthlyInvoices: {en: "{issue/issued} monthly invoices", zh: "开具月度发票"}
+  chargeBillingAccount:
+    en: "{charge/charged} booking {booking} to a billing account[, total {result.total:money}]"
+    zh: "将预订 {booking} 挂账[，总额 {result.total:money}]"
   putReseller: {en: "{set/set} the terms of the reseller {path.0}", zh: "设置代售点 {path.0}"}
   putMember: {en: "{change/changed} the agency user {path.0}", zh: "修改代理用户 {path.0}"}
   changeFunds:
@@ -380,9 +392,14 @@ routine:
   listCompensationClaims: {en: "{view/viewed} the compensation claims", zh: "查看晚点补偿列表"}
   getCompensationScheme: {en: "{view/viewed} the compensation scheme", zh: "查看晚点补偿方案"}
   getDepartureCause: {en: "{view/viewed} the cause of the delay of {path.0:departure}", zh: "查看 {path.0:departure} 的晚点原因"}
+  previewImport: {en: "{preview/previewed} a file of {path.0:term} for moving in", zh: "预览{path.0:term}迁入文件"}
   listPromoCodes: {en: "{view/viewed} the promo codes", zh: "查看优惠码"}
 
 terms:
+  vouchers: {en: "vouchers", zh: "代金券"}
+  customers: {en: "customers", zh: "客户"}
+  passes: {en: "passes", zh: "通票"}
+  bookings: {en: "bookings", zh: "订单"}
   site: {en: "site address", zh: "网站地址"}
   mail: {en: "email", zh: "邮件"}
   stripe: {en: "Stripe", zh: " Stripe "}

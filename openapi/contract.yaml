@@ -69,6 +69,7 @@ areas:
   - customers
   - counter
   - resellers
+  - billing_accounts
   - departure_board
   - reports
   - dashboard
@@ -76,10 +77,12 @@ areas:
   - settings
   - shop
   - wording
+  - imports
   - promo_codes
   - compensation
   - sales
   - finance
+  - accounting
   - approvals
   - staff_invoices
   - maintenance

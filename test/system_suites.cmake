@@ -60,7 +60,7 @@ chepiao_suite(cluster/late-refunds PROGRAMS chepiao SECONDS 20 COMMAND node test
 chepiao_suite(cluster/leadership PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/leadership.mjs)
 chepiao_suite(cluster/takeover PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/takeover.mjs)
 
-foreach(drill IN ITEMS agency-alerts agency-disruptions agency-tasks agency-terminals counter durable-requests guest-checkout products reports resellers watch-jobs)
+foreach(drill IN ITEMS agency-alerts agency-disruptions agency-tasks agency-terminals billing-accounts counter durable-requests guest-checkout products reports resellers watch-jobs)
   chepiao_suite(postgres/drill-${drill} PROGRAMS chepiao SECONDS 20
                 COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
 endforeach()

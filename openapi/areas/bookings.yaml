@@ -244,6 +244,7 @@ schemas:
     properties:
       booking_id: {type: string, description: The id of its first order., pattern: "^[0-9a-f]{32}$"}
       reference: {$ref: OrderReference}
+      former_reference: {type: string, description: "Of an imported booking, in the former system."}
       orders: {type: array, items: {$ref: Order}, minItems: 1, description: "Oldest first, including changes that were never paid."}
       journeys:
         type: array
@@ -378,6 +379,17 @@ schemas:
       due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff or the `reseller` have yet to pay out. Absent with it."}
       refund_delayed: {$ref: Money, description: "What is still owed because a payment provider refused or failed to refund it. `refunded` counts it already, unless its payment came too late to buy anything. Absent without any."}
       refund_held: {$ref: Money, description: "Likewise, what waits until a dispute or an earlier refund of its payment has ended."}
+      on_account:
+        type: array
+        description: "The orders that were charged to a billing account, if any. `paid` counts them, though the account pays later. Their refunds go to the tender `billing.account`."
+        items:
+          type: object
+          x-name: BilledOrder
+          required: [order_id, account, name]
+          properties:
+            order_id: {type: string}
+            account: {type: string, description: The customer number.}
+            name: {type: string}
       reseller:
         type: object
         x-name: BookingSeller

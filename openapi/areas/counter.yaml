@@ -592,7 +592,7 @@ operations:
         in: query
         required: false
         description: Language of the document.
-        schema: {type: string, enum: [zh, en], default: zh}
+        schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}
       - name: paper
         in: query
         required: false
@@ -1013,7 +1013,7 @@ schemas:
       in_shifts: {$ref: Money}
       agency_fares:
         $ref: Money
-        description: Fares that agencies' tasks and resellers paid from their funds, less those credited back. The ledger books them as cash, but they pass through no drawer.
+        description: Fares that were charged to the accounts of agencies, resellers and customers who pay later, less those credited back. The ledger books them as cash, but they pass through no drawer.
       outside_shifts: {$ref: Money}
       tender_corrections: {$ref: Money, description: The part of `outside_shifts` that corrects tenders of closed shifts.}
       outside_by_staff:

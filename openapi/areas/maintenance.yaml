@@ -291,6 +291,7 @@ schemas:
             waitlist_joined,
             watch_stopped,
             watch_disrupted,
+            monthly_invoice,
             schedule_changed,
             train_delayed,
             platform_changed,

@@ -104,7 +104,7 @@ await runCases({
     assert.deepEqual(found.sort(), [
       'src/agency/service/notice_text.cc:kAlertTemplates', // these two share an enum, and assert their sizes
       'src/agency/service/notice_text.cc:kNoticeTemplates',
-      'src/back_office/reports/report_file.cc:kMethodNames', // asserts its size, which has two more values
+      'src/back_office/reports/report_file.cc:kMethodNames', // asserts its size, which has three more values
       'src/identity/accounts/permission.cc:kTable', // `permission` is a row number without enumerators
     ])
   },

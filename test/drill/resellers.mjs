@@ -1,102 +1,22 @@
 // Kiosks that sell on account, and the ways in which a refund returns to an agency's funds.
 import { execFileSync } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
-import { Clock, day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
-import { Agency, agencySettings, stationCodes, Terminal } from './agency-office.mjs'
-import { departureOn, order, traveller } from './client.mjs'
+import { day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
+import { from, Operator, password, poll, price, to } from './account-operator.mjs'
+import { stationCodes, Terminal } from './agency-office.mjs'
+import { traveller } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
 import { missingTexts } from './pdf-text.mjs'
-import { importLine, newFolder, removeFolder, Server } from './server.mjs'
+import { importLine, removeFolder } from './server.mjs'
 
 export const title = 'resellers: each reaches only its own sales, within its limit, and refunds go to whoever paid'
 
 const contract = JSON.parse(readFileSync(new URL('../../openapi/chepiao.json', import.meta.url), 'utf8'))
-const password = 'drill-password-1'
-const [from, to] = [stationCodes(0), stationCodes(4)]
-const price = 20_000
 const products = [['trade', 80, 'agency'], ['resident', 50, 'counter']]
   .map(([code, percent, channel]) => `[[product]]\ncode = "${code}"\nname_zh = "${code}"\npercent = ${percent}\nchannels = ["${channel}"]\n`).join('')
   + '[[product]]\ncode = "ten"\nkind = "pass"\nname_zh = "ten"\namount = 100000\nrides = 10\nvalid_days = 5\n'
   + '[[product]]\ncode = "gift"\nkind = "gift_card"\nname_zh = "gift"\namount = 5000\n'
-
-async function poll(read, isFinal = Boolean) {
-  const deadline = Date.now() + 30_000
-  let value = await read()
-  while (!isFinal(value) && Date.now() < deadline) value = await pause(20).then(read)
-  return value
-}
-
-class Operator {
-  folder = newFolder('resellers')
-  // Two months from now, so that no date depends on the day of the run.
-  clock = new Clock(new Date(Date.now() + 62 * day).toISOString().slice(0, 8) + '10T02:00:00Z')
-  tokens = {}
-  travellers = 0
-
-  constructor(inbox) {
-    this.server = new Server(join(this.folder, 'data'), ...agencySettings, ...inbox.flags())
-  }
-
-  async start() {
-    this.server.env = this.clock.environment()
-    await this.server.start()
-    this.agency ??= new Agency(this.server)
-  }
-
-  async stop() {
-    this.agency?.close()
-    await this.server.stop()
-    removeClockFiles(this.server.process.pid)
-  }
-
-  async restart(meanwhile) {
-    await this.stop()
-    meanwhile()
-    this.tokens = {}
-    await this.start()
-  }
-
-  async call(user, method, path, body, key = randomUUID()) {
-    this.tokens[user] ??= await this.agency.client.signIn(user)
-    return this.agency.client.call(method, `/api/v1/${path}`, { body, key, token: this.tokens[user] })
-  }
-
-  async must(...request) {
-    const { status, body, text } = await this.call(...request)
-    if (status >= 300) throw new Error(`${request.slice(0, 3)}: ${status} ${text}`)
-    return body
-  }
-
-  addKiosk = (name, terms) => this.must('head', 'PUT', `admin/resellers/${name}`, { password, ...terms })
-  departure = async (ahead) => (await departureOn(this.agency.client, from, to, this.clock.date(ahead))).id
-  sale = async (ahead) => order(await this.departure(ahead), from, to, ++this.travellers)
-  hold = async (kiosk, ahead = 10) => this.must(kiosk, 'POST', 'admin/counter/orders', await this.sale(ahead))
-  pay = (kiosk, { order_id: id }, key) => this.call(kiosk, 'POST', `admin/orders/${id}/payments`, { method: 'counter' }, key)
-  sell = async (kiosk, ahead) => (await this.pay(kiosk, await this.hold(kiosk, ahead))).body
-  balance = async (kiosk) => (await this.must(kiosk, 'GET', 'admin/counter/account')).balance.amount
-  statement = (kiosk, query = '') => this.call(kiosk, 'GET', `admin/counter/account/statement${query}`)
-
-  /** Reading the resellers credits what is due, also to other agency users. */
-  async funds(user) {
-    await this.must('head', 'GET', 'admin/resellers')
-    return Math.round(100 * (await this.must('head', 'GET', `admin/agency/members/${user}`)).balance)
-  }
-
-  /** Returns the order that a task has paid for. */
-  async ticketByTask(ahead) {
-    const task = async (type, params) => {
-      const { task_id: id } = await this.must('publisher', 'POST', 'tasks', { type, params })
-      return poll(() => this.must('publisher', 'GET', `tasks/${id}`), ({ ended_at: at }) => at)
-    }
-    const passengers = [{ name: '张三', idNo: `E2000000${++this.travellers % 10}`, idType: 'PP' }]
-    const { pnr } = await task('book_pnr', { from, to, date: this.clock.date(ahead), train: 'X1', class: 'O', passengers })
-    await task('issue_ticket', { pnr })
-    return (await this.must('buyer', 'GET', 'orders')).orders[0]
-  }
-}
 
 async function ownSalesOnly(check, operator) {
   await operator.addKiosk('first', { commission_rate: 750, credit_limit: 1_000_000 })

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "agency/directory/administration_rows.h"
+#include "agency/directory/billing_rows.h"
 #include "agency/directory/key_callback_rows.h"
 #include "agency/directory/member_rows.h"
 #include "agency/directory/office_rows.h"
@@ -79,7 +80,8 @@ sql::connection opened_file(std::filesystem::path const& file, digest256 const& 
                            {8, kTerminalFeatures},
                            {9, kPassedOnGrants},
                            {10, kAccountSaleTables},
-                           {11, kRefundHandOvers}});
+                           {11, kRefundHandOvers},
+                           {12, kBillingTables}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};
@@ -113,7 +115,7 @@ store_definition directory_store() {
                 record_file{folder, directory_key(keys), time, random,
                             std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
           },
-      .additive_migrations = {{6, 11}, {7, 11}, {8, 11}, {9, 11}, {10, 11}},
+      .additive_migrations = {{6, 12}, {7, 12}, {8, 12}, {9, 12}, {10, 12}, {11, 12}},
       .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
       .encrypted = {{"offices", "contact", "'offices.contact'", office},
                     {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
@@ -122,6 +124,7 @@ store_definition directory_store() {
                     {"member_contacts", "name", "'member_contacts.name'", "account"},
                     {"member_contacts", "company", "'member_contacts.company'", "account"},
                     {"member_contacts", "phone", "'member_contacts.phone'", "account"},
+                    {"billing_accounts", "address", "'billing_accounts.address'", "account"},
                     {"api_config_keys", "api_key", "'api_config_keys.api_key'", "config"},
                     {"terminals", "remark", "'terminals.remark'", "id"},
                     {"terminals", "secret", "'terminals.secret'", "id"},
@@ -138,7 +141,9 @@ store_definition directory_store() {
                    "price_tiers", "settings", "terminal_facts", "terminal_groups", "terminals"}},
                  {"at most one row for each account",
                   {"former_members", "member_contacts", "sales_terms"}},
-                 {"accounting records of sales on account", {"sale_customers", "sale_postings"}},
+                 {"accounting records of sales on account",
+                  {"billed_months", "billing_accounts", "billing_payments", "sale_customers",
+                   "sale_postings"}},
                  {"one row for each key or branch", {"api_config_keys", "branches"}},
                  {"the latest 10,000", {"deleted_terminals"}}}};
 }

@@ -7,6 +7,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/db/values.h"
+#include "sales/event/billing_account.h"
 
 namespace chepiao::offices {
 
@@ -135,9 +136,10 @@ sale_posting add_posting(sql::connection& db, sale_posting row) {
     next.step();
     read_row(next, row.number);
   }
-  run_once(db, "INSERT INTO sale_postings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0)",
+  run_once(db, "INSERT INTO sale_postings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0)",
            row.number, row.user, row.customer, to_text(row.order), to_text(row.booking), row.payout,
-           row.at, row.amount, row.commission, row.money, row.commission_rate, row.state);
+           row.at, row.amount, row.commission, row.money, row.commission_rate, row.state,
+           row.hand_over);
   return row;
 }
 
@@ -145,9 +147,22 @@ void set_posting_state(sql::connection& db, std::uint32_t number, posting_state 
   run_once(db, "UPDATE sale_postings SET state = ? WHERE number = ?", state, number);
 }
 
-std::vector<sale_posting> postings_of(sql::connection& db, account_id customer) {
-  return postings_where(db, "customer = ? AND state <> ? ORDER BY number", customer,
-                        posting_state::undone);
+payer_kind kind_of_payer(account_id user) {
+  return is_billing_account(user) ? payer_kind::billing_account : payer_kind::reseller;
+}
+
+std::vector<sale_posting> postings_of(sql::connection& db, account_id customer, payer_kind kind) {
+  auto out = postings_where(db, "customer = ? AND state <> ? ORDER BY number", customer,
+                            posting_state::undone);
+  std::erase_if(out, [&](sale_posting const& each) { return kind_of_payer(each.user) != kind; });
+  return out;
+}
+
+std::vector<sale_posting> postings_between(
+    sql::connection& db, account_id user, instant from, instant before, std::size_t limit) {
+  return postings_where(
+      db, "account = ? AND at >= ? AND at < ? AND state = ? ORDER BY at, number LIMIT ?", user,
+      from, before, posting_state::done, limit);
 }
 
 std::vector<account_id> customers_with_open_postings(sql::connection& db) {
@@ -166,7 +181,7 @@ std::vector<sale_posting> first_charges(sql::connection& db,
   return postings_where(db,
                         "account = ?1 AND number < ?2 AND state = ?3 AND NOT EXISTS (SELECT 1 FROM "
                         "sale_postings e WHERE e.customer = p.customer AND e.number < p.number AND "
-                        "e.state = ?3) ORDER BY number DESC LIMIT ?4",
+                        "e.account = ?1 AND e.state = ?3) ORDER BY number DESC LIMIT ?4",
                         user, before == 0 ? UINT32_MAX : before, posting_state::done, limit);
 }
 

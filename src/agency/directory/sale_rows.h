@@ -36,11 +36,17 @@ std::optional<account_id> seller_of(sql::connection&, account_id customer);
 // Those from before this time for which nothing was ever posted.
 void erase_unsold_customers(sql::connection&, instant before);
 
+enum class payer_kind : std::uint8_t { reseller, billing_account };
+payer_kind kind_of_payer(account_id user);
+
 enum class posting_state : std::uint8_t {
   open,    // a charge whose order may or may not be paid
   done,    // a charge whose order is paid, or a refund
   undone,  // a charge that was refused or given back
 };
+
+// The `hand_over` of a refund that stays with its payer. That of a request is odd.
+inline constexpr auto kNoHandOver = std::int64_t{2};
 
 // A charge or a refund, as it is posted to the agency ledger. It is stored first, so that a repeat
 // posts the same amounts.
@@ -67,8 +73,14 @@ struct sale_posting {
 // Returns it with its number.
 sale_posting add_posting(sql::connection&, sale_posting);
 void set_posting_state(sql::connection&, std::uint32_t number, posting_state);
-// Oldest first, without those that are undone.
-std::vector<sale_posting> postings_of(sql::connection&, account_id customer);
+// Oldest first, without those that are undone. A billing account can pay for a registered
+// customer, whose postings are then of several bookings.
+std::vector<sale_posting> postings_of(sql::connection&,
+                                      account_id customer,
+                                      payer_kind = payer_kind::reseller);
+// The earliest that are done, from one time and before the other.
+std::vector<sale_posting> postings_between(
+    sql::connection&, account_id user, instant from, instant before, std::size_t limit);
 std::vector<account_id> customers_with_open_postings(sql::connection&);
 // The first charge of each of the user's bookings, newest first. `before` is a number, or 0.
 std::vector<sale_posting> first_charges(sql::connection&,

@@ -27,6 +27,16 @@ transfers of_end(task_ended const& e, fine_units held) {
   return out;
 }
 
+transfers of_change(change_funds const& what) {
+  auto const other = source_of(what.why);
+  auto out = transfers{};
+  add_transfer(out, {other, fund::cash, what.user, what.amount});
+  add_transfer(out, {fund::cash, other, what.user, fine_units{} - what.amount});
+  return out;
+}
+
+}  // namespace
+
 fund source_of(change_funds::reason why) {
   switch (why) {
     case change_funds::reason::recharge:
@@ -44,16 +54,6 @@ fund source_of(change_funds::reason why) {
   }
   return fund::adjusted;
 }
-
-transfers of_change(change_funds const& what) {
-  auto const other = source_of(what.why);
-  auto out = transfers{};
-  add_transfer(out, {other, fund::cash, what.user, what.amount});
-  add_transfer(out, {fund::cash, other, what.user, fine_units{} - what.amount});
-  return out;
-}
-
-}  // namespace
 
 std::vector<transfer> transfers_of(event const& e, fine_units held) {
   if (auto const* accepted = std::get_if<task_accepted>(&e)) {

@@ -30,6 +30,9 @@ struct transfer {
   fine_units amount{};  // more than nothing
 };
 
+// The fund that a change of a user's funds comes from or goes to.
+fund source_of(change_funds::reason);
+
 // What an event does to money; `held` is what the task's hold was, of task_ended. At most four.
 std::vector<transfer> transfers_of(event const&, fine_units held);
 

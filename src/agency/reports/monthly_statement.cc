@@ -1,12 +1,12 @@
 #include "agency/reports/monthly_statement.h"
 
 #include <algorithm>
-#include <chrono>
 #include <limits>
 #include <map>
 #include <memory>
 #include <utility>
 
+#include "agency/reports/ledger_day.h"
 #include "platform/base/enum_table.h"
 
 namespace chepiao::reports {
@@ -15,15 +15,6 @@ namespace {
 constexpr auto kStatementLinesMax = std::size_t{500'000};
 constexpr auto kStatementReadsMax = 5;
 constexpr auto kFineDigits = 4;
-
-std::int32_t ledger_day_of(instant at) {
-  auto const day = std::chrono::floor<std::chrono::days>(at + wording{}.utc_offset);
-  return static_cast<std::int32_t>(day.time_since_epoch().count());
-}
-
-instant ledger_day_begin(std::int32_t day) {
-  return instant{std::chrono::days{day} - wording{}.utc_offset};
-}
 
 statement_item item_of(agency::change_funds::reason why) {
   using enum agency::change_funds::reason;

@@ -10,17 +10,21 @@
 
 #include <fmt/format.h>
 
+#include "agency/service/billing_accounts.h"
 #include "agency/service/cloud.h"
 #include "agency/service/ledger_currency.h"
+#include "agency/tasks/top_up_records.h"
 #include "platform/base/await_result.h"
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
 #include "sales/command/refusals.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 
 namespace chepiao::agency {
 namespace {
 
+using offices::payer_kind;
 using offices::posting_state;
 using offices::sale_posting;
 
@@ -29,9 +33,11 @@ std::unique_lock<std::mutex> lock_customer(api::agency_cloud& all, account_id cu
   return std::unique_lock{all.sale_locks.at(std::to_underlying(customer) % all.sale_locks.size())};
 }
 
-std::vector<sale_posting> stored_postings(api::agency_cloud& all, account_id customer) {
+std::vector<sale_posting> stored_postings(api::agency_cloud& all,
+                                          account_id customer,
+                                          payer_kind kind) {
   return all.back.file.read(
-      [&](sql::connection& db) { return offices::postings_of(db, customer); });
+      [&](sql::connection& db) { return offices::postings_of(db, customer, kind); });
 }
 
 result<sale_posting> store_posting(api::agency_cloud& all, sale_posting const& row) {
@@ -50,6 +56,7 @@ result<void> end_posting(api::agency_cloud& all, sale_posting const& row, postin
 // Rounds the booking's whole commission, so that refunds in parts leave no cent behind.
 sale_posting with_commission(sale_posting next, std::span<sale_posting const> earlier) {
   constexpr auto kWhole = std::int64_t{10'000};
+  if (is_billing_account(next.user)) return next;
   if (!earlier.empty()) {
     next.booking = earlier.front().booking;
     next.commission_rate = earlier.front().commission_rate;
@@ -129,19 +136,37 @@ result<void> finish_charge(api::agency_cloud& all, sale_posting const& row) {
 }
 
 // Under the customer's lock.
-result<std::vector<sale_posting>> finished_postings(api::agency_cloud& all, account_id customer) {
-  auto rows = stored_postings(all, customer);
+result<std::vector<sale_posting>> finished_postings(api::agency_cloud& all,
+                                                    account_id customer,
+                                                    payer_kind kind) {
+  auto rows = stored_postings(all, customer, kind);
   if (std::ranges::count(rows, posting_state::open, &sale_posting::state) == 0) return rows;
   for (auto const& each : rows) {
     if (each.state == posting_state::open) TRY(finish_charge(all, each));
   }
-  return stored_postings(all, customer);
+  return stored_postings(all, customer, kind);
 }
 
 bool has_charge(std::span<sale_posting const> postings, order_id order) {
   return std::ranges::any_of(postings, [&](sale_posting const& each) {
     return each.order == order && each.payout.empty();
   });
+}
+
+// The store may not have a new order yet, and a refund of a past booking can name any of its
+// orders.
+order_id booking_of_payout(api::agency_cloud& all,
+                           payout_view const& payout,
+                           std::span<sale_posting const> earlier) {
+  auto const charge = std::ranges::find(earlier, payout.order, &sale_posting::order);
+  if (charge != earlier.end()) return charge->booking;
+  auto const stored = all.with.orders.find(payout.order);
+  return stored ? stored->booking : payout.order;
+}
+
+void log_refusal(char const* doing, auto const& outcome) {
+  if (outcome) return;
+  report_failure(doing, std::runtime_error{std::string{row_of(outcome.error().code).text_en}});
 }
 
 sale_posting new_charge(offices::sales_terms const& terms,
@@ -183,7 +208,9 @@ bool is_customer_of(api::agency_cloud& all, account_id user, account_id customer
 
 fine_units available_funds(api::agency_cloud& all, account_id user) {
   auto const funds = all.tasks.money().balance(user);
-  return funds.cash + funds.credit;
+  auto const billed = is_billing_account(user) ? find_billing_account(all, user) : std::nullopt;
+  return funds.cash + (billed ? bureau::fine_units_of(billed->credit_limit, ledger_currency(all))
+                              : funds.credit);
 }
 
 std::expected<chepiao::reply, account_sale_error> sell_on_account(
@@ -192,13 +219,14 @@ std::expected<chepiao::reply, account_sale_error> sell_on_account(
     order_view const& order,
     std::function<result<chepiao::reply>(payment_id)> const& pay) {
   auto const lock = lock_customer(all, order.account);
-  auto const earlier = TRY(finished_postings(all, order.account));
+  auto const earlier =
+      TRY(finished_postings(all, order.account, offices::kind_of_payer(terms.user)));
   // A repeat that has overtaken its first request. The engine answers it, and takes no payment.
   if (has_charge(earlier, order.order)) return TRY(pay({}));
   auto row = with_commission(new_charge(terms, order, order.due, all.with.time.now()), earlier);
   auto const cost = TRY(to_agency_units(all, row.amount - row.commission, row.money));
   auto const too_much = account_sale_error{refusal_code::insufficient_balance, cost};
-  // The ledger decides. This only keeps hopeless attempts out of the tables.
+  // For a reseller the ledger decides, and this only keeps hopeless attempts out of the tables.
   if (cost > available_funds(all, terms.user)) return std::unexpected{too_much};
 
   row = TRY(store_posting(all, row));
@@ -218,7 +246,8 @@ result<void> note_sale_without_charge(api::agency_cloud& all,
                                       offices::sales_terms const& terms,
                                       order_view const& order) {
   auto const lock = lock_customer(all, order.account);
-  auto const earlier = TRY(finished_postings(all, order.account));
+  auto const earlier =
+      TRY(finished_postings(all, order.account, offices::kind_of_payer(terms.user)));
   if (has_charge(earlier, order.order)) return {};
   auto row = with_commission(new_charge(terms, order, {}, all.with.time.now()), earlier);
   row.state = posting_state::done;
@@ -227,7 +256,7 @@ result<void> note_sale_without_charge(api::agency_cloud& all,
 }
 
 std::optional<instant> charged_at(api::agency_cloud& all, order_view const& order) {
-  for (auto const& each : stored_postings(all, order.account)) {
+  for (auto const& each : stored_postings(all, order.account, payer_kind::reseller)) {
     if (each.order == order.order && each.payout.empty()) return each.at;
   }
   return std::nullopt;
@@ -237,17 +266,20 @@ result<void> refund_on_account(api::agency_cloud& all,
                                payout_view const& payout,
                                std::string const& name) {
   auto const lock = lock_customer(all, payout.account);
-  auto const earlier = TRY(finished_postings(all, payout.account));
+  auto const payer = account_id{payout.payment.high};
+  auto const earlier = TRY(finished_postings(all, payout.account, offices::kind_of_payer(payer)));
   auto const known = std::ranges::find(earlier, name, &sale_posting::payout);
-  auto const fresh = sale_posting{.user = account_id{payout.payment.high},
-                                  .customer = payout.account,
-                                  .order = payout.order,
-                                  .booking = payout.order,
-                                  .payout = name,
-                                  .at = all.with.time.now(),
-                                  .amount = minor_units{} - payout.amount,
-                                  .money = payout.money,
-                                  .state = posting_state::done};
+  auto const fresh =
+      sale_posting{.user = payer,
+                   .customer = payout.account,
+                   .order = payout.order,
+                   .booking = booking_of_payout(all, payout, earlier),
+                   .payout = name,
+                   .at = all.with.time.now(),
+                   .amount = minor_units{} - payout.amount,
+                   .money = payout.money,
+                   .state = posting_state::done,
+                   .hand_over = is_billing_account(payer) ? offices::kNoHandOver : 0};
   auto const row =
       known != earlier.end() ? *known : TRY(store_posting(all, with_commission(fresh, earlier)));
   return post_to_ledger(all, row, change_funds::reason::fare_refund, name);
@@ -256,11 +288,11 @@ result<void> refund_on_account(api::agency_cloud& all,
 void finish_open_charges(api::agency_cloud& all) {
   for (auto const customer : all.back.file.read(offices::customers_with_open_postings)) {
     auto const lock = lock_customer(all, customer);
-    if (auto const rows = finished_postings(all, customer); !rows) {
-      report_failure("finishing a sale on account",
-                     std::runtime_error{std::string{row_of(rows.error().code).text_en}});
+    for (auto const kind : {payer_kind::reseller, payer_kind::billing_account}) {
+      log_refusal("finishing a sale on account", finished_postings(all, customer, kind));
     }
   }
+  log_refusal("posting a billing account's payment", post_billing_payments(all));
 }
 
 }  // namespace chepiao::agency

@@ -19,6 +19,7 @@
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 #include "sales/read_model/agency_funding.h"
 #include "sales/read_model/counter_dues.h"
 
@@ -95,7 +96,7 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
     return {};
   }
   auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
-  TRY(agency::is_customer_of(all, payer, payout.account)
+  TRY(is_billing_account(payer) || agency::is_customer_of(all, payer, payout.account)
           ? agency::refund_on_account(all, payout, name)
           : credit_task_fare(all, payout, task, name));
   return await_result<void>([&](auto tell) {

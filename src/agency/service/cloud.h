@@ -61,6 +61,7 @@ struct agency_cloud {
   bureau::task_bureau tasks;
   cloud::task_fares fares{*this};
   std::array<std::mutex, 64> sale_locks;  // account_sales.h
+  std::mutex billing_lock;                // billing_accounts.h: one charge at a time
   cloud::host_offices host_offices;
   host::sessions host_sessions;
 

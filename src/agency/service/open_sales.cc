@@ -6,9 +6,11 @@
 
 #include "agency/directory/sale_refusals.h"
 #include "agency/service/account_sales.h"
+#include "agency/service/billing_accounts.h"
 #include "agency/service/cloud.h"
 #include "platform/base/await_result.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 #include "sales/read_model/counter_dues.h"
 
 namespace chepiao::agency {
@@ -75,7 +77,9 @@ result<void> check_no_open_sales(api::agency_cloud& all, account_id user) {
 }
 
 bool is_payer_deleted(api::agency_cloud& all, payment_id payment) {
-  return all.back.now()->members->find(account_id{payment.high}) == nullptr;
+  auto const payer = account_id{payment.high};
+  return is_billing_account(payer) ? !find_billing_account(all, payer)
+                                   : all.back.now()->members->find(payer) == nullptr;
 }
 
 std::optional<booking_seller> reseller_of(api::agency_cloud& all, account_id customer) {

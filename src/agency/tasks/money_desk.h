@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -47,6 +48,18 @@ struct funds_row {
   account_id staff{};
   std::optional<agency::task_id> task{};
   std::string remark{};
+};
+
+// Money between a user's account and one of the operator's funds.
+struct ledger_move {
+  std::uint64_t id = 0;
+  instant at{};
+  account_id user{};
+  agency::fine_units amount{};  // what it adds to the user's balance
+  agency::fund other{};
+  std::optional<agency::task_id> task{};
+  account_id staff{};
+  std::string provider{};  // of a top-up
 };
 
 // From then on, and before; either may be open.
@@ -109,6 +122,10 @@ class money_desk {
   page<funds_row> changes(funds_filter const&, page_place) const;
   // Days on which something changed, oldest first, at most 1000; of user 0: all users together.
   std::vector<day_row> days(account_id, std::int32_t first, std::int32_t last) const;
+  // Oldest first, read in pages. What one user has passed on to another is left out.
+  void visit_moves(instant from,
+                   instant until,
+                   std::function<void(ledger_move const&)> const&) const;
 
  private:
   void submit(agency::change_funds,

@@ -31,14 +31,17 @@ inline constexpr auto kMethodNames = std::to_array<group_name>({
     {"counter", "现金", "Cash"},
     {"balance", "余额", "Balance"},
     {"voucher", "代金券", "Voucher"},
-    {"agency_prepaid", "代理预存款", "Agency prepayment"},
+    {"agency_prepaid", "代理账户", "Agency account"},
     {"counter_tenders", "窗口刷卡及其他", "Card and other tenders"},
+    {"on_account", "挂账（月结）", "On account"},
 });
 // Of the reports only. The journal records a fare that an agency's funds paid as cash.
-constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 2);
+constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 3);
 // Likewise: a counter sale of which cash paid less than half.
-constexpr auto kCounterTenders = static_cast<payment_method>(kMethodNames.size() - 1);
-static_assert(kMethodNames.size() == kEnumCount<payment_method> + 2);
+constexpr auto kCounterTenders = static_cast<payment_method>(kMethodNames.size() - 2);
+// Likewise: a sale that was charged to a billing account.
+constexpr auto kOnAccount = static_cast<payment_method>(kMethodNames.size() - 1);
+static_assert(kMethodNames.size() == kEnumCount<payment_method> + 3);
 
 inline constexpr auto kCauseNames = std::to_array<group_name>({
     {"requested", "旅客申请", "Passenger's request"},

@@ -54,8 +54,9 @@ enum class letter_kind : std::uint8_t {
   refund_failed,          // order, amount: it came back from the buyer's bank
   compensation_due,       // a late journey can be claimed
   watch_disrupted,        // journey, why: a watch job has no usable train for now
+  monthly_invoice,        // to a billing account, with its PDF and XML
 };
-constexpr auto kLastLetterKind = letter_kind::watch_disrupted;
+constexpr auto kLastLetterKind = letter_kind::monthly_invoice;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {
@@ -79,6 +80,9 @@ inline constexpr auto kOrderLinkFact = "order_link";
 inline constexpr auto kAttachmentFact = "attachment";
 inline constexpr auto kAttachmentTypeFact = "attachment_type";
 inline constexpr auto kAttachmentNameFact = "attachment_name";
+// The same for a second file, which is XML.
+inline constexpr auto kXmlAttachmentFact = "xml_attachment";
+inline constexpr auto kXmlAttachmentNameFact = "xml_attachment_name";
 constexpr auto kAttachmentBytesMax = std::uint32_t{4} << 20U;
 constexpr auto kLetterFactBytesMax = std::size_t{8192};  // of any other fact
 // The optional facts of files that are rendered when the email is sent: the booking whose calendar

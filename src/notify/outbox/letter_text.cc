@@ -129,6 +129,9 @@ std::optional<std::string> missing_fact(letter const& about) {
   if (about.facts.contains(kAttachmentFact)) {
     used.push_back(fmt::format("{{{}}}{{{}}}", kAttachmentNameFact, kAttachmentTypeFact));
   }
+  if (about.facts.contains(kXmlAttachmentFact)) {
+    used.push_back(fmt::format("{{{}}}", kXmlAttachmentNameFact));
+  }
   for (auto const& each : used) {
     if (auto missing = missing_in(each, about)) {
       return missing;
@@ -171,6 +174,11 @@ letter_text text_of(letter const& about,
   if (auto const file = about.facts.find(kAttachmentFact); file != about.facts.end()) {
     out.attachments.push_back({.name = about.facts.at(kAttachmentNameFact),
                                .type = about.facts.at(kAttachmentTypeFact),
+                               .bytes = file->second});
+  }
+  if (auto const file = about.facts.find(kXmlAttachmentFact); file != about.facts.end()) {
+    out.attachments.push_back({.name = about.facts.at(kXmlAttachmentNameFact),
+                               .type = "application/xml",
                                .bytes = file->second});
   }
   return out;

@@ -57,7 +57,8 @@ result<void> check_letter(letter const& about) {
     return refuse(refusal_code::invalid_field, std::move(*missing));
   }
   for (auto const& [name, fact] : about.facts) {
-    if (fact.size() > (name == kAttachmentFact ? kAttachmentBytesMax : kLetterFactBytesMax)) {
+    auto const is_file = name == kAttachmentFact || name == kXmlAttachmentFact;
+    if (fact.size() > (is_file ? kAttachmentBytesMax : kLetterFactBytesMax)) {
       return refuse(refusal_code::invalid_field, name);
     }
   }

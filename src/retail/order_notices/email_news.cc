@@ -226,7 +226,17 @@ headline unticketed_end_headline(draft const& d, order_news const& news) {
                             : d.say("email.news.waitlist_ended", values)};
 }
 
+headline import_headline(draft const& d, order_id order) {
+  auto const values = text_map{{"operator", d.schedule.name},
+                               {"former", d.buyers.former_reference(order)},
+                               {"reference", d.reference()}};
+  return {d.say("email.subject.imported", values), d.say("email.news.imported", values)};
+}
+
 headline headline_for(draft const& d, order_news const& news) {
+  if (news.is_sale() && d.update.order(news.order).is_opening && d.buyers.former_reference) {
+    return import_headline(d, news.order);
+  }
   auto const reference = d.reference();
   if (!cancelled_trains_of_copy(d.update).empty()) {
     return {d.say("email.subject.not_running"),
@@ -291,6 +301,7 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::watch_stopped:
     case letter_kind::watch_disrupted:
     case letter_kind::report:
+    case letter_kind::monthly_invoice:
     case letter_kind::agency_notice:
     case letter_kind::staff_invitation:
     case letter_kind::departure_message:

@@ -19,6 +19,7 @@ std::string refund_source_label(draft const& d, funding_source const& source) {
   }
   if (source.method == payment_method::balance) return d.say("shop.order.refundTo.balance");
   if (source.method != payment_method::counter) return d.say("shop.order.refundTo.online");
+  if (source.is_tender(kOnAccountCode)) return d.say("shop.order.refundTo.account");
   if (source.is_tender(kAgencyFundsCode)) {
     auto const name = reseller_name(d);
     return name.empty() ? d.say("shop.order.refundTo.agency")
@@ -62,9 +63,10 @@ void add_refund_news(draft& d) {
   auto const to_agency = std::ranges::count_if(
       split, [](funding_share const& each) { return each.source.is_tender(kAgencyFundsCode); });
   if (to_agency > 0) d.add(agency_refund_route(d));
-  if (std::ranges::count(split, payment_method::counter, [](funding_share const& each) {
-        return each.source.method;
-      }) > to_agency) {
+  if (std::ranges::any_of(split, [](funding_share const& each) {
+        return each.source.method == payment_method::counter &&
+               !is_account_tender(each.source.tender.code);
+      })) {
     d.add(d.update.is_due_at_counter
               ? d.say("email.payment.at_counter", {{"reference", d.reference()}})
               : d.say("email.payment.paid_out"));

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 #include "sales/event/tender_names.h"
 
 namespace chepiao {
@@ -36,7 +37,9 @@ refund_route agency_payments_of(order_store& orders, stored_booking const& booki
 
 funding_share shown_share_of(refund_part const& part) {
   auto out = share_of(part);
-  if (is_agency_payment(part)) out.source.tender.code = kAgencyFundsCode;
+  if (is_agency_payment(part)) {
+    out.source.tender.code = is_billed_payment(part.payment) ? kOnAccountCode : kAgencyFundsCode;
+  }
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sales/event/tender_names.h"
 #include "sales/read_model/agency_funding.h"
 
 namespace chepiao {
@@ -89,7 +90,10 @@ std::optional<booking_refunds> refunds_of(stored_booking const& booking) {
     out.due_at_counter = out.due_at_counter - order.funding.paid_out;
     for (auto const& [at, share] : order.funding.refunds) {
       add_by_source(out.shares, share);
-      if (share.source.method == payment_method::counter) out.due_at_counter += share.amount;
+      if (share.source.method == payment_method::counter &&
+          !share.source.is_tender(kOnAccountCode)) {
+        out.due_at_counter += share.amount;
+      }
     }
   }
   if (sum_of_shares(out.shares) != returned) return std::nullopt;

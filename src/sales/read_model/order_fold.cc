@@ -9,6 +9,7 @@
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 #include "sales/event/tender_names.h"
 #include "sales/read_model/agency_funding.h"
 #include "sales/read_model/funding.h"
@@ -43,7 +44,7 @@ void add_refund_shares(order_record& order,
   for (auto const& each : recorded) {
     order.funding = funding_of(order);
     auto& taken = order.funding.left.emplace_back(each.source, minor_units{} - each.amount);
-    if (taken.source.is_tender(kAgencyFundsCode)) taken.source.tender = {};  // as it was recorded
+    if (is_account_tender(taken.source.tender.code)) taken.source.tender = {};  // as it was recorded
   }
   for (auto const& each : recorded.empty() ? draw_funding(order, amount) : recorded) {
     order.funding.refunds.push_back({at, each});
@@ -314,6 +315,7 @@ void order_fold::on(instant, payment_begun const& e) {
 
 void order_fold::on(instant at, payout_settled const& e) {
   provider_.on(at, e);
+  if (is_billed_payment(e.payment)) return;  // it was never due to the passenger
   if (auto const order = provider_.counter_order_of(e.payment)) {
     known(*order).funding.paid_out += e.amount;
   }
@@ -322,6 +324,7 @@ void order_fold::on(instant at, payout_settled const& e) {
 void order_fold::on(instant at, payment_captured const& e) {
   auto& order = known(e.order);
   order.status = order_status::paid;
+  order.is_opening = e.is_opening;
   add_money_line(
       order, {.at = at, .what = money_move::paid, .method = e.shown_method(), .amount = e.amount});
   auto const is_usual = order.funding.left.empty() && order.replaces.empty() && !e.is_test;

@@ -94,7 +94,8 @@ minor_units refunded_to_agencies(stored_booking const& booking, bool has_paid_fi
   for (auto const& order : booking.orders) {
     auto const is_agencys = has_paid_first_order && order.order == booking.orders.front().order;
     for (auto const& [at, share] : order.funding.refunds) {
-      if (share.source.is_tender(kAgencyFundsCode) || (is_agencys && share.source.is_tender(""))) {
+      if (is_account_tender(share.source.tender.code) ||
+          (is_agencys && share.source.is_tender(""))) {
         sum += share.amount;
       }
     }

@@ -7,6 +7,7 @@
 #include "agency/service/ledger_currency.h"
 #include "platform/text/ascii.h"
 #include "platform/text/text.h"
+#include "sales/event/billing_account.h"
 
 namespace chepiao::api::agencies {
 
@@ -68,6 +69,7 @@ std::string office_and_pid(offices::records const& records, agency::terminal_id 
 }
 
 std::string member_name(request_context const& c, account_id account) {
+  if (is_billing_account(account)) return "#" + std::to_string(billing_number_of(account));
   auto const records = c.agencies->back.now();
   auto const* const member = records->members->find(account);
   return member != nullptr ? member->username : std::string{};

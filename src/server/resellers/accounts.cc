@@ -130,12 +130,25 @@ result<contract::Reseller> put_reseller(request_context const& c,
   return reseller_json(c, member, terms);
 }
 
+result<http::response> reseller_statement(request_context const& c,
+                                          offices::sales_terms const& terms,
+                                          contract::AccountStatementQuery const& query) {
+  auto const records = c.agencies->back.now();
+  auto const* const member = records->members->find(terms.user);
+  return statement_response(c,
+                            {.account = terms.user,
+                             .zone = terms.zone,
+                             .user = c.accounts.username_of(terms.user).value_or(""),
+                             .company = member == nullptr ? "" : member->contact.company},
+                            query);
+}
+
 result<http::response> get_reseller_statement(request_context const& c,
                                               contract::AccountStatementQuery const& query) {
   auto const account = c.accounts.account_named(c.path());
   auto const terms = account ? agency::sales_terms_of(*c.agencies, *account) : std::nullopt;
   if (!terms) return refuse(refusal_code::unknown_account);
-  return statement_response(c, *terms, query);
+  return reseller_statement(c, *terms, query);
 }
 
 result<offices::sales_terms> callers_terms(request_context const& c) {
@@ -152,7 +165,7 @@ result<contract::Reseller> get_own_reseller(request_context const& c) {
 
 result<http::response> get_own_statement(request_context const& c,
                                          contract::AccountStatementQuery const& query) {
-  return statement_response(c, TRY(callers_terms(c)), query);
+  return reseller_statement(c, TRY(callers_terms(c)), query);
 }
 
 bool was_moved_or_refunded(sql::connection& index, order_id order) {
@@ -237,6 +250,8 @@ void add_endpoints(endpoint_table& table) {
   table.add<op::getOwnReseller>(get_own_reseller);
   table.add<op::listOwnResellerSales>(list_own_sales);
   table.add<op::getOwnStatement>(get_own_statement);
+  add_billing_endpoints(table);
+  add_billing_counter_endpoints(table);
 }
 
 }  // namespace chepiao::api::resellers

@@ -36,50 +36,17 @@ std::int64_t fine_units_in_minor(currency money) {
   return step;
 }
 
-api_error refusal_with_amounts(request_context const& c, agency::fine_units needed) {
-  auto const money = agency::ledger_currency(*c.agencies);
-  auto const step = fine_units_in_minor(money);
-  auto const available = minor_units{count(agency::available_funds(*c.agencies, c.caller)) / step};
-  auto const missing = std::max(minor_units{count(needed) / step} - available, minor_units{});
-  auto const as_json = [&](minor_units amount) {
-    return boost::json::parse(contract::to_json(contract::money(amount, money)));
-  };
-  auto const text = [&](minor_units amount, language in) { return local_money(amount, money, in); };
-  return {
-      refusal_code::insufficient_balance,
-      {{"available", as_json(available)},
-       {"missing", as_json(missing)},
-       {"detail",
-        fmt::format("Your account has {} available, and this sale needs {} more. Top it up, or "
-                    "ask the operator for more credit",
-                    text(available, language::en), text(missing, language::en))},
-       {"detail_zh", fmt::format("账户可用金额为 {}，本单还差 {}。请充值，或请运营方提高信用额度",
-                                 text(available, language::zh), text(missing, language::zh))}}};
-}
-
 api_result<reply> charge_and_pay(request_context const& c, order_view const& order) {
-  // With its amount, so that the engine refuses any other than the one that was charged.
   auto const pay = [&](payment_id payment) {
-    return console::submit_as_staff(c,
-                                    pay_order{.order = order.order,
-                                              .method = payment_method::counter,
-                                              .payment = payment,
-                                              .staff = c.caller,
-                                              .tenders = {{.tender = {}, .amount = order.due}}},
-                                    "on account");
+    return pay_from_account(c, c.caller, order, payment);
   };
-  // An order never becomes payable again, so the engine can only replay or refuse this.
-  if (order.status != order_status::reserved && order.status != order_status::init) {
-    return TRY(pay({}));
-  }
+  if (!is_payable(order)) return TRY(pay({}));
   auto const terms = TRY(own_terms(c));
   TRY(check_may_sell(c, terms));
   catch_up_funds(c);
   auto sold = agency::sell_on_account(*c.agencies, terms, order, pay);
-  if (sold) return *std::move(sold);
-  auto const& error = sold.error();
-  return std::unexpected{error.needed ? refusal_with_amounts(c, *error.needed)
-                                      : api_error{error.why}};
+  if (!sold) return std::unexpected{refusal_of_sale(c, c.caller, sold.error())};
+  return *std::move(sold);
 }
 
 api_result<order_response> pay_on_account(request_context const& c,
@@ -127,6 +94,56 @@ result<void> check_may_sell(request_context const& c, offices::sales_terms const
   return terms.is_active && member != nullptr && member->status == offices::member_status::active
              ? result<void>{}
              : refuse(refusal_code::reseller_suspended);
+}
+
+bool is_payable(order_view const& order) {
+  return order.status == order_status::reserved || order.status == order_status::init;
+}
+
+// With its amount, so that the engine refuses any other than the one that was charged. The payer
+// stands in place of the staff member, which is how every fold tells it from cash.
+result<reply> pay_from_account(request_context const& c,
+                               account_id payer,
+                               order_view const& order,
+                               payment_id payment) {
+  auto const meaning =
+      payer == c.caller ? "on account" : fmt::format("on account {}", std::to_underlying(payer));
+  return console::submit_as_staff(c,
+                                  pay_order{.order = order.order,
+                                            .method = payment_method::counter,
+                                            .payment = payment,
+                                            .staff = payer,
+                                            .tenders = {{.tender = {}, .amount = order.due}}},
+                                  meaning);
+}
+
+api_error refusal_of_sale(request_context const& c,
+                          account_id payer,
+                          agency::account_sale_error const& error) {
+  if (!error.needed) return api_error{error.why};
+  auto const money = agency::ledger_currency(*c.agencies);
+  auto const step = fine_units_in_minor(money);
+  auto const available = minor_units{count(agency::available_funds(*c.agencies, payer)) / step};
+  auto const missing =
+      std::max(minor_units{count(*error.needed) / step} - available, minor_units{});
+  auto const as_json = [&](minor_units amount) {
+    return boost::json::parse(contract::to_json(contract::money(amount, money)));
+  };
+  auto const text = [&](minor_units amount, language in) { return local_money(amount, money, in); };
+  auto const is_own = payer == c.caller;
+  return {
+      refusal_code::insufficient_balance,
+      {{"available", as_json(available)},
+       {"missing", as_json(missing)},
+       {"detail", fmt::format("{} account has {} available, and this sale needs {} more. {}",
+                              is_own ? "Your" : "The", text(available, language::en),
+                              text(missing, language::en),
+                              is_own ? "Top it up, or ask the operator for more credit"
+                                     : "Take another tender, or ask finance to raise its limit")},
+       {"detail_zh", fmt::format("账户可用金额为 {}，本单还差 {}。{}",
+                                 text(available, language::zh), text(missing, language::zh),
+                                 is_own ? "请充值，或请运营方提高信用额度"
+                                        : "请换一种付款方式，或请财务提高信用额度")}}};
 }
 
 // What fails is tried again within a minute.

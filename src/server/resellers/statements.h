@@ -1,15 +1,23 @@
 #pragma once
 
-#include "agency/directory/sale_rows.h"
+#include <string>
+
 #include "contract/resellers.h"
 #include "server/endpoint/context.h"
 
 namespace chepiao::api::resellers {
 
-// A month's statement of the account that has these terms, as JSON or as a file. Blocks. Refusal:
-// invalid_field (month).
+// A reseller or a billing account.
+struct statement_holder {
+  account_id account{};
+  std::string zone;     // of its months
+  std::string user;     // the username or customer number
+  std::string company;  // may be empty
+};
+
+// A month's statement, as JSON or as a file. Blocks. Refusal: invalid_field (month).
 result<http::response> statement_response(request_context const&,
-                                          offices::sales_terms const&,
+                                          statement_holder const&,
                                           contract::AccountStatementQuery const&);
 
 }  // namespace chepiao::api::resellers

@@ -5,9 +5,12 @@
 #include <string_view>
 #include <utility>
 
+#include "agency/service/billing_accounts.h"
 #include "agency/service/open_sales.h"
+#include "identity/accounts/imported_records.h"
 #include "platform/base/order_reference.h"
 #include "retail/payment/payment_counter.h"
+#include "sales/event/billing_account.h"
 #include "sales/event/tender_names.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/payment_names.h"
@@ -144,13 +147,27 @@ contract::BookingJourney booking_journey_json(public_context const& c,
   return out;
 }
 
+bool may_be_on_account(request_context const& c, found_booking const& booking) {
+  return c.agencies != nullptr && std::ranges::any_of(booking.money, [](money_line const& line) {
+           return line.what == money_move::paid && line.method == payment_method::counter;
+         });
+}
+
 std::optional<agency::booking_seller> seller_of_booking(request_context const& c,
                                                         found_booking const& booking) {
-  auto const is_paid_in_person = std::ranges::any_of(booking.money, [](money_line const& line) {
-    return line.what == money_move::paid && line.method == payment_method::counter;
-  });
-  if (!is_paid_in_person || c.agencies == nullptr) return std::nullopt;
+  if (!may_be_on_account(c, booking)) return std::nullopt;
   return agency::reseller_of(*c.agencies, booking.owner());
+}
+
+std::optional<std::vector<contract::BilledOrder>> billed_orders_json(request_context const& c,
+                                                                     found_booking const& booking) {
+  if (!may_be_on_account(c, booking)) return std::nullopt;
+  auto const billed = agency::billed_orders_of(*c.agencies, booking.orders.front());
+  if (billed.empty()) return std::nullopt;
+  return contract::list_of(billed, [](agency::billed_order const& each) {
+    return contract::BilledOrder{to_text(each.order),
+                                 std::to_string(billing_number_of(each.account)), each.name};
+  });
 }
 
 contract::BookingSeller booking_seller_json(agency::booking_seller const& seller) {
@@ -167,7 +184,8 @@ minor_units due_in_person(booking_refunds const& refunds, agency::booking_seller
   for (auto const& each : refunds.shares) {
     if (each.source.is_tender(kAgencyFundsCode)) {
       to_reseller += each.amount;
-    } else if (each.source.method == payment_method::counter) {
+    } else if (each.source.method == payment_method::counter &&
+               !each.source.is_tender(kOnAccountCode)) {
       to_counter += each.amount;
     }
   }
@@ -198,6 +216,7 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
   auto const unpaid = c.payments.unpaid_refunds_of(booking.orders);
   if (unpaid.delayed > minor_units{}) out.refund_delayed = money(unpaid.delayed);
   if (unpaid.held > minor_units{}) out.refund_held = money(unpaid.held);
+  out.on_account = billed_orders_json(c, booking);
   if (seller) out.reseller = booking_seller_json(*seller);
   if (booking.no_credit) out.no_credit = true;
   return out;
@@ -219,10 +238,17 @@ contract::Booking booking_json(request_context const& c,
   return {
       .booking_id = to_text(booking.id()),
       .reference = to_text(reference_of(booking.id())),
+      .former_reference = former_reference_json(c, booking.id()),
       .orders = contract::list_of(booking.orders, order_json),
       .journeys = contract::list_of(booking.journeys, journey_json),
       .money = booking_money_json(c, booking),
       .actions = booking.actions ? std::optional{ticket_actions_json(c, booking)} : std::nullopt};
+}
+
+std::optional<contract::text> former_reference_json(request_context const& c, order_id booking) {
+  auto reference = c.accounts.imports().reference_of(booking);
+  if (reference.empty()) return std::nullopt;
+  return std::move(reference);
 }
 
 std::vector<contract::rendered_json> journey_legs_json(public_context const& c,

@@ -7,17 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include "agency/directory/sale_refusals.h"
+#include "agency/service/billing_accounts.h"
 #include "contract/booking_documents.h"
 #include "contract/documents.h"
 #include "contract/staff_invoices.h"
-#include "identity/accounts/form.h"
 #include "identity/accounts/invoice_book.h"
-#include "identity/accounts/personal_text.h"
-#include "platform/text/ascii.h"
-#include "platform/text/half_width.h"
-#include "platform/text/typed_text.h"
 #include "retail/documents/invoice_pdf.h"
-#include "retail/documents/invoice_rules.h"
 #include "retail/documents/invoice_ubl.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
@@ -26,53 +22,21 @@
 #include "server/endpoint/order_access.h"
 #include "server/endpoint/paging.h"
 #include "server/v1/endpoints.h"
+#include "server/v1/invoice_buyer.h"
 #include "server/v1/invoice_issuer.h"
+#include "server/v1/invoice_lines.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kTaxNumberMax = std::size_t{32};
-
-// Hyphens and dots stay: they are part of the official form of some tax numbers.
-std::string normal_buyer_code(std::string_view typed) {
-  auto code = upper_case(visible_text(half_width(typed)));
-  std::erase(code, ' ');
-  return code;
-}
-
-bool is_tax_number(std::string_view code) {
-  return !code.empty() && code.size() <= kTaxNumberMax &&
-         std::ranges::all_of(code, [](char c) { return is_alnum(c) || c == '-' || c == '.'; });
-}
-
-result<invoice_request> invoice_buyer_of(contract::InvoiceBuyer const& body) {
-  auto out = invoice_party{};
-  auto const name = TRY(personal_text(body.name, "name"));
-  out.name = TRY(normal_line(name, "name"));
-  if (body.tax_number) {
-    out.tax_number = normal_buyer_code(TRY(personal_text(body.tax_number, "tax_number")));
-    if (!is_tax_number(out.tax_number)) {
-      return refuse_field(field_reason::tax_number_shape, "tax_number");
-    }
-  }
-  if (body.address) {
-    auto const address = TRY(personal_text(body.address, "address"));
-    out.address = TRY(normal_line(address, "address"));
-  }
-  if (body.country) {
-    out.country = normal_buyer_code(TRY(personal_text(body.country, "country")));
-    if (out.country.size() != 2 || !std::ranges::all_of(out.country, is_upper) ||
-        !en16931_country(out.country)) {
-      return refuse_field(field_reason::country_unknown, "country");
-    }
-  }
-  return invoice_request{std::move(out), passenger_language(body.language)};
-}
-
 using invoices = std::vector<paper_invoice>;
 
 invoice_issuer issuer_of(request_context const& c) {
-  return {c.accounts.invoices(), c.version.invoicing, c.schedule, c.time.now()};
+  return {c.accounts.invoices(), c.version.invoicing, c.schedule, c.earlier_rates, c.time.now()};
+}
+
+bool is_invoiced_monthly(request_context const& c, order_view const& order) {
+  return c.agencies != nullptr && !agency::billed_orders_of(*c.agencies, order).empty();
 }
 
 // show(the invoices of the order in the path), on a thread that may block.
@@ -83,6 +47,9 @@ async_result<Body> with_invoices(request_context const& c,
   auto const id = TRY(order_id_in_path(c));
   return with_own_order(c, id, pool_name::printers,
                         [&c, show, buyer](order_view const& order) -> result<Body> {
+                          if (buyer && is_invoiced_monthly(c, order)) {
+                            return refuse(refusal_code::invoiced_monthly);
+                          }
                           auto const all = TRY(issuer_of(c).settle(order, buyer));
                           if (all.empty()) return refuse(refusal_code::unknown_ticket);
                           return show(all);
@@ -97,9 +64,11 @@ contract::Invoice invoice_json(paper_invoice const& each) {
           .buyer = each.buyer.name,
           .tax_number = each.buyer.tax_number,
           .address = contract::unless_empty(each.buyer.address),
+          .country = each.buyer.country,
           .total = contract::money(each.gross(), each.money),
           .tax = contract::money(each.gross() - each.net(), each.money),
           .order_id = each.order,
+          .month = contract::unless_empty(each.period ? to_text(each.period->first).substr(0, 7) : ""),
           .booking_reference = contract::unless_empty(each.reference)};
 }
 
@@ -111,7 +80,7 @@ async_result<contract::Invoices> issue_invoice(request_context const& c,
                                                result<contract::InvoiceBuyer> const& input) {
   TRY(order_id_in_path(c));
   auto const body = TRY(input);
-  auto const buyer = TRY(invoice_buyer_of(body));
+  auto const buyer = TRY(invoice_buyer_of(c, body));
   return with_invoices<contract::Invoices>(c, invoices_json, buyer);
 }
 
@@ -143,20 +112,22 @@ async_result<contract::BookingInvoices> booking_invoices(
     std::optional<account_id> owner,
     std::optional<invoice_request> const& buyer) {
   auto const list = [&c, buyer](found_booking const& booking) -> result<contract::BookingInvoices> {
+    auto const is_monthly = is_invoiced_monthly(c, booking.orders.front());
+    if (buyer && is_monthly) return refuse(refusal_code::invoiced_monthly);
     auto const all = TRY(issuer_of(c).settle(booking.orders, buyer));
     if (buyer && all.empty()) return refuse(refusal_code::unknown_ticket);
     auto const has_lines = [&c](order_view const& each) {
       return !lines_of(each, c.schedule, language::en).empty();
     };
     return contract::BookingInvoices{.invoices = invoices_json(all).invoices,
-                                     .can_request = std::ranges::any_of(booking.orders, has_lines)};
+                                     .can_request = !is_monthly && std::ranges::any_of(booking.orders, has_lines)};
   };
   return with_booking(c, owner, pool_name::printers, list);
 }
 
 async_result<contract::BookingInvoices> issue_booking_invoices(request_context const& c,
                                                                contract::InvoiceBuyer const& body) {
-  return booking_invoices(c, c.caller, TRY(invoice_buyer_of(body)));
+  return booking_invoices(c, c.caller, TRY(invoice_buyer_of(c, body)));
 }
 
 async_result<contract::BookingInvoices> list_booking_invoices(request_context const& c) {
@@ -185,7 +156,7 @@ async_result<http::response> get_booking_invoices_pdf(
 
 async_result<contract::BookingInvoices> issue_any_invoices(request_context const& c,
                                                            contract::InvoiceBuyer const& body) {
-  return booking_invoices(c, std::nullopt, TRY(invoice_buyer_of(body)));
+  return booking_invoices(c, std::nullopt, TRY(invoice_buyer_of(c, body)));
 }
 
 async_result<contract::BookingInvoices> list_any_invoices(request_context const& c) {

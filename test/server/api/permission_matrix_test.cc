@@ -164,6 +164,9 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (is_of_agencies && r.pattern.contains('{')) {
     return {{"something that is not there", "nothing", ""}};
   }
+  if (r.pattern.contains("/billing-") && r.pattern.contains('{')) {
+    return {{"a billing account or invoice that is not there", "nothing", ""}};
+  }
   if (r.pattern.contains("/resellers/{name}")) {
     return {{"a reseller that is not there", "nothing", ""}};
   }

@@ -1,9 +1,11 @@
 #include "server/console/counter/reseller_cash.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "agency/service/account_sales.h"
 #include "agency/service/agency_refunds.h"
+#include "agency/service/billing_accounts.h"
 #include "agency/service/cloud.h"
 #include "agency/service/open_sales.h"
 #include "identity/accounts/reseller_role.h"
@@ -56,6 +58,24 @@ std::optional<reseller_cash> reseller_cash_of(request_context const& c, order_vi
     } else if (each.state == offices::posting_state::done && each.amount != minor_units{}) {
       out.movements.push_back(movement_of_posting(each, {std::string{kAgencyFundsCode}, out.name}));
     }
+  }
+  return out;
+}
+
+std::vector<cash_movement> billed_movements_of(request_context const& c, order_view const& order) {
+  auto out = std::vector<cash_movement>{};
+  if (c.agencies == nullptr) return out;
+  auto const billed = agency::billed_orders_of(*c.agencies, order);
+  if (billed.empty()) return out;
+  cloud::try_to_credit_refunds(*c.agencies);
+  auto const postings = c.agencies->back.file.read([&](sql::connection& db) {
+    return offices::postings_of(db, order.account, offices::payer_kind::billing_account);
+  });
+  for (auto const& each : postings) {
+    auto const payer = std::ranges::find(billed, each.user, &agency::billed_order::account);
+    if (each.booking != order.booking() || payer == billed.end()) continue;
+    out.push_back(movement_of_posting(each, {std::string{kOnAccountCode}, payer->name}));
+    out.back().at = each.at;  // nothing is handed over
   }
   return out;
 }

@@ -27,6 +27,10 @@ struct reseller_cash {
 // Of the booking of this order. Nothing unless a reseller sold it.
 std::optional<reseller_cash> reseller_cash_of(request_context const&, order_view const&);
 
+// What the booking of this order has charged and credited to billing accounts. The tender of each
+// has its account's name.
+std::vector<cash_movement> billed_movements_of(request_context const&, order_view const&);
+
 // Records that the caller hands over all that the booking is owed, and returns it. A repeat of the
 // `request` gets the same and pays nothing more. Refusals: storage_full, overloaded.
 result<std::vector<cash_movement>> hand_over_refunds(request_context const&,

@@ -69,6 +69,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "staff_invitation";
     case letter_kind::agency_notice:
       return "agency_notice";
+    case letter_kind::monthly_invoice:
+      return "monthly_invoice";
     case letter_kind::departure_message:
       return "departure_message";
     case letter_kind::email_changed:

@@ -179,7 +179,7 @@ std::vector<contract::RefundShare> staff_route_json(request_context const& c,
   auto shares = shares_by_source(cost.refunded_to);
   for (auto& each : shares) {
     if (auto& tender = each.source.tender;
-        !tender.is_cash() && tender.code != kAgencyFundsCode && c.sums.catch_up()) {
+        !tender.is_cash() && !is_account_tender(tender.code) && c.sums.catch_up()) {
       tender = c.sums.read([&](sql::connection& db) { return tender_taken_as(db, tender.code); });
     }
   }
