@@ -43,7 +43,7 @@ chepiao_group(retail retail/documents retail/trips retail/watch_rules retail/wat
 chepiao_group(planning planning/catalog_versions planning/realtime planning/catalog_drafts)
 chepiao_group(back_office back_office/reporting back_office/dashboard back_office/order_index
   back_office/departure_board back_office/records back_office/shop back_office/counter back_office/settings
-  back_office/drivers back_office/order_notes back_office/reports back_office/voucher_register)
+  back_office/accounting back_office/drivers back_office/order_notes back_office/reports back_office/voucher_register)
 chepiao_group(agency_1 agency/dispatch agency/signing agency/directory agency/host)
 chepiao_group(agency_2 agency/nlu agency/tasks agency/reports agency/service)
 chepiao_group(server server/telemetry server/contract server/common server/middleware server/endpoint

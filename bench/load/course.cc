@@ -111,7 +111,9 @@ void course::write(random& chance) {
       append_order(body_, chance);
       return write_post("/api/v1/orders", body_, chance);
     case operation::pay:
-      return write_post("/api/v1/orders/" + wanted_.order + "/payments", R"({"method":"sandbox"})",
+      return write_post("/api/v1/orders/" + wanted_.order + "/payments",
+                        settings_.party.pays_from_balance ? R"({"method":"balance"})"
+                                                          : R"({"method":"sandbox"})",
                         chance);
     case operation::begin_payment:
       return write_post("/api/v1/orders/" + wanted_.order + "/payments", R"({"method":"stripe"})",

@@ -113,6 +113,7 @@ void add_options(CLI::App& app, load_settings& s, wishes& w) {
       ->check(CLI::ExistingFile);
   app.add_flag("--resident-ids", s.party.resident_ids, "for fresh travellers, not passports");
   app.add_flag("--whole-way", s.party.whole_way, "from end to end, not between any two stops");
+  app.add_flag("--pay-from-balance", s.party.pays_from_balance, "not in the sandbox");
   app.add_option("--repeats", s.party.repeats, "share of changes sent twice with the same key");
   app.add_option("--history", s.history_file,
                  "every operation as a JSON line; bench/load/history.h")

@@ -38,6 +38,7 @@ struct party_settings {
   std::vector<std::string> names{};  // of those with passports; none: "Traveller N"
   bool whole_way = false;       // all seats from end to end; else any two stops
   double repeats = 0;           // share of changes sent twice with one key
+  bool pays_from_balance = false;
 };
 
 struct load_settings {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
@@ -22,7 +23,6 @@ enum class account_role : std::uint8_t {
   alipay,
   wechat_pay,
   receivables,  // the accounts of agencies, resellers and customers who pay later
-  cash_in_transit,
   prepayments,  // received for orders that have no tickets yet
   customer_balances,
   refunds_due,
@@ -43,12 +43,14 @@ enum class account_role : std::uint8_t {
   adjustments,  // of an agency's account, by staff
   opening_balances,
   test_money,  // real money or vouchers that paid for test sales
+  suspense,    // what an entry lacks to be balanced, which is a bug
 };
 
-// The business event. Each has a row in entry_kinds.cc. Stored: add new values at the end.
+// The business event. Each has a row in chart.cc. Stored: add new values at the end.
 enum class entry_kind : std::uint8_t {
-  sale,
+  opening_balance,
   change,
+  sale,
   refund,
   compensation,
   payment,  // money that bought nothing yet, or that goes back
@@ -57,11 +59,9 @@ enum class entry_kind : std::uint8_t {
   voucher,
   balance,
   tender_correction,
-  opening_balance,
   earned,
   rounding,
   cash_difference,
-  cash_transfer,
   account_payment,  // to or from the account of an agency, a reseller or a customer who pays later
   commission,
   service_fee,
@@ -82,7 +82,7 @@ struct accounting_entry {
   entry_kind kind{};
   currency money{};
   std::string reference{};  // of the booking, invoice or shift; never personal data
-  std::string party{};      // the user name of the account that `receivables` stands for
+  account_id party{};       // whose account `receivables` stands for
   std::vector<posting> postings{};
   friend bool operator==(accounting_entry const&, accounting_entry const&) = default;
 };

@@ -76,4 +76,12 @@ std::vector<count_correction> count_corrections::list(std::optional<std::int64_t
   });
 }
 
+std::vector<count_correction> count_corrections::between(instant from, instant before) const {
+  return db_.read([&](sql::connection& db) {
+    auto rows =
+        db.prepare(fmt::format("{}WHERE at >= ? AND at < ? ORDER BY id", kSelectCountCorrections));
+    return read(fill(rows, from, before));
+  });
+}
+
 }  // namespace chepiao

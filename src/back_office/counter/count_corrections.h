@@ -38,6 +38,8 @@ class count_corrections {
   std::vector<count_correction> list(std::optional<std::int64_t> shift,
                                      std::optional<std::int64_t> before,
                                      std::size_t limit) const;
+  // From `from` and before `before`, oldest first.
+  std::vector<count_correction> between(instant from, instant before) const;
 
  private:
   std::vector<count_correction> read(sql::statement&) const;

@@ -1,12 +1,9 @@
 #pragma once
 
 #include <cstdint>
-#include <span>
-#include <string>
 
+#include "back_office/reporting/sum_table.h"
 #include "back_office/reports/day_amounts.h"
-#include "back_office/reports/sold_products.h"
-#include "back_office/reports/sum_table.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
@@ -46,16 +43,6 @@ CREATE TABLE sales_quarters (
   refunded          INTEGER NOT NULL,
   PRIMARY KEY (currency, begins_at)
 ) STRICT, WITHOUT ROWID;
--- A refund takes back tax at the rate of the day on which its ticket was sold.
-CREATE TABLE taxable_days (
-  currency  TEXT    NOT NULL,
-  day       INTEGER NOT NULL,
-  sold_on   INTEGER NOT NULL,
-  method    INTEGER NOT NULL,
-  product   TEXT    NOT NULL,  -- empty: fees
-  income    INTEGER NOT NULL,
-  PRIMARY KEY (currency, day, sold_on, method, product)
-) STRICT, WITHOUT ROWID;
 )sql";
 
 struct event_time {
@@ -68,7 +55,6 @@ struct sales_key {
   currency money;
   sales_channel channel{};
   payment_method method{};
-  service_day sold_on;
   int place_class = kNoGroup;
   int cause = kNoGroup;
 };
@@ -78,19 +64,13 @@ class day_sums {
  public:
   explicit day_sums(sql::connection&);
 
-  // `products`, times `sign`, are the parts of the revenue, for the tax on each.
-  void add(event_time const&,
-           sales_key const&,
-           day_amounts const&,
-           std::span<product_line const> products = {},
-           int sign = 1);
+  void add(event_time const&, sales_key const&, day_amounts const&);
   void flush();
 
  private:
   sum_table<kAmountColumns.size(), std::int32_t, currency, sales_channel, payment_method, int, int>
       days_;
   sum_table<5, currency, instant> quarters_;
-  sum_table<1, currency, std::int32_t, std::int32_t, payment_method, std::string> taxable_;
 };
 
 }  // namespace chepiao::reports

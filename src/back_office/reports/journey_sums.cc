@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "back_office/reports/sum_table.h"
+#include "back_office/reporting/sum_table.h"
 #include "platform/base/bytes.h"
 #include "platform/db/values.h"
 

@@ -37,7 +37,6 @@ struct order_state {
   currency money;
   sales_channel channel{};
   payment_method method{};
-  service_day sold_on;
   std::vector<ticket> tickets;
   std::optional<exchange> replaces;  // its `others` are not stored
   std::optional<waitlist_request> waits;

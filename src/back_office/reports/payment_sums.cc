@@ -9,7 +9,7 @@ namespace chepiao::reports {
 namespace {
 
 sales_key sales_key_of(payment_terms const& payment) {
-  return {.money = payment.money, .method = payment.method, .sold_on = {}};
+  return {.money = payment.money, .method = payment.method};
 }
 
 }  // namespace
@@ -38,6 +38,7 @@ void payment_sums::apply(payment_received const& e, event_time const& when) {
 }
 
 void payment_sums::apply(payout_settled const& e, event_time const& when) {
+  last_change_ = {};
   auto const payment = provider_payment(e.payment);
   if (payment && !e.outside_provider) {
     provider_days_.add({payment->money, when.day.days, payment->method},
@@ -52,6 +53,11 @@ void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
   auto const& what = e.what;
   auto const is_completed = what.state == reversal_state::completed;
   auto const is_withdrawn = is_completed || what.state == reversal_state::open;
+  auto known =
+      db_.prepare("SELECT withdrawn FROM report_reversals WHERE payment = ? AND reference = ?");
+  auto const before = fill(known, to_text(e.payment), what.reference).step() ? known.integer(0) : 0;
+  known.reset();
+  last_change_ = {.withdrawn = minor_units{(is_withdrawn ? count(what.amount) : 0) - before}};
   run_once(db_, "REPLACE INTO report_reversals VALUES (?, ?, ?, ?)", to_text(e.payment),
            what.reference, is_withdrawn ? what.amount : minor_units{},
            is_completed ? what.amount : minor_units{});
@@ -99,6 +105,7 @@ void payment_sums::update_loss(payment_terms const& payment,
   auto const covered = std::min(covered_before + newly_covered, sums.integer(1));
   auto const lost = sums.integer(0) - covered;
   run_once(db_, "REPLACE INTO report_losses VALUES (?, ?, ?)", id, covered, lost);
+  last_change_.lost = minor_units{lost - lost_before};
   if (lost != lost_before) {
     days_.add(when, sales_key_of(payment), {.reversals = lost - lost_before});
   }

@@ -3,9 +3,10 @@
 #include <cstdint>
 #include <optional>
 
+#include "back_office/accounting/reported_facts.h"
 #include "back_office/reporting/payment_table.h"
+#include "back_office/reporting/sum_table.h"
 #include "back_office/reports/day_sums.h"
-#include "back_office/reports/sum_table.h"
 #include "platform/db/sql.h"
 #include "sales/event/event.h"
 
@@ -48,6 +49,10 @@ class payment_sums {
   void apply(payment_ended const&, event_time const&);
   void flush();
 
+  std::optional<payment_terms> find(payment_id id) { return payments_.find(id); }
+  // By the last payout or reversal.
+  accounting::reversal_change last_change() const { return last_change_; }
+
  private:
   std::optional<payment_terms> provider_payment(payment_id);
   void update_loss(payment_terms const&, std::int64_t newly_covered, event_time const&);
@@ -56,6 +61,7 @@ class payment_sums {
   day_sums& days_;
   payment_table payments_;
   sum_table<2, currency, std::int32_t, payment_method> provider_days_;
+  accounting::reversal_change last_change_;
 };
 
 }  // namespace chepiao::reports

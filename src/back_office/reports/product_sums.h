@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
+#include "back_office/reporting/sum_table.h"
 #include "back_office/reports/day_sums.h"
 #include "back_office/reports/sold_products.h"
-#include "back_office/reports/sum_table.h"
 
 namespace chepiao::reports {
 

@@ -6,7 +6,6 @@
 
 #include "back_office/reports/refusals.h"
 #include "back_office/reports/report_parts.h"
-#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/db/values.h"
 
 namespace chepiao::reports {
@@ -95,12 +94,11 @@ result<report> report_builder::build(report_request const& request,
                                      catalog_snapshot const& catalog) {
   auto const build = builder_of(request);
   TRY(check_request(request, build));
-  auto const invoicing = build == build_tax ? invoice_terms_of(catalog.content) : invoice_terms{};
   return sums_.read([&](sql::connection& db) -> result<report> {
     auto out = report{};
     out.currencies = currencies_in(db, request.days);
     out.money = request.money.value_or(default_currency(out.currencies, catalog.schedule().money));
-    TRY(build({db, board_, catalog.schedule(), invoicing, breakdowns_, staff_}, request, out));
+    TRY(build({db, board_, catalog.schedule(), breakdowns_, staff_}, request, out));
     return out;
   });
 }

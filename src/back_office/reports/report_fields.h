@@ -47,6 +47,7 @@ inline constexpr report_field
     kUnits{"units", count, "净售数量", "Net units"},
     kGiftCards{"gift_cards", money, "礼品卡净售额", "Gift cards sold"},
     kGoodwill{"goodwill", money, "赠送", "Goodwill"},
+    kImported{"imported", money, "期初迁入", "Imported"},
     kCredited{"credited", money, "退款转代金券", "Refunds as credit"},
     kReturned{"returned", money, "退回原券", "Returned"},
     kRedeemed{"redeemed", money, "已抵扣", "Redeemed"},
@@ -62,6 +63,7 @@ inline constexpr report_field
     kGoodwillGiven{"goodwill_given", money, "补偿", "Goodwill"},
     kOutstanding{"outstanding", money, "期末余额", "Outstanding", false},
     kTaxRate{"tax_permille", permille, "税率", "Tax rate"},
+    kTaxCountry{"tax_country", text, "国家或地区", "Country"},
     kNet{"net", money, "不含税金额", "Net of tax"},
     kTax{"tax", money, "税额", "Tax"},
 

@@ -13,7 +13,6 @@
 #include "catalog/timetable/timetable.h"
 #include "platform/base/result.h"
 #include "platform/db/sql.h"
-#include "retail/documents/invoice_terms.h"
 
 // The builders of the reports, and what they share. A builder fills in the tables of `out`, whose
 // currency is set. Refusals: invalid_field (sort), unknown_departure.
@@ -24,7 +23,6 @@ struct report_sources {
   sql::connection& db;     // in a read transaction of the sums
   reporting_store& board;  // has the departures
   timetable const& schedule;
-  invoice_terms const& invoicing;
   breakdown_cache& breakdowns;
   staff_sources staff;
 };

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "back_office/accounting/posting_fold.h"
 #include "back_office/reports/day_sums.h"
 #include "back_office/reports/group_names.h"
 #include "back_office/reports/journey_sums.h"
@@ -16,6 +17,7 @@
 #include "back_office/reports/voucher_sums.h"
 #include "back_office/reports/waitlist_sums.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/billing_account.h"
 
 namespace chepiao::reports {
 namespace {
@@ -41,7 +43,7 @@ void drop_tickets(ticket_set& from, ticket_set const& gone) {
 // Each method books what the method of the same event in sales/booking/apply*.cc transfers.
 class sales_sums final : public reporting_fold {
  public:
-  sales_sums(sql::connection& db, live_catalog const& catalog)
+  sales_sums(sql::connection& db, live_catalog const& catalog, accounting::books_basis basis)
       : catalog_{catalog},
         orders_{db},
         days_{db},
@@ -50,7 +52,8 @@ class sales_sums final : public reporting_fold {
         payments_{db, days_},
         products_{db},
         vouchers_{db},
-        staff_{db, orders_} {}
+        staff_{db, orders_},
+        postings_{db, std::move(basis), catalog, facts()} {}
 
   void apply(std::uint64_t seq, record const& entry) override {
     // A day begins on a whole second, and looking it up is slow.
@@ -59,13 +62,17 @@ class sales_sums final : public reporting_fold {
     }
     now_.at = entry.at;
     has_captured_ = false;
+    is_opening_ = false;
     is_void_ = false;
     not_in_cash_ = {};
     gives_up_disrupted_ = false;
     staff_.apply(seq, now_.day, entry);
+    postings_.begin(entry);
     for (auto const& each : entry.events) {
       std::visit([this](auto const& e) { on(e); }, each);
+      postings_.apply(each);
     }
+    postings_.end();
     if (auto const past = std::exchange(recalled_, std::nullopt)) orders_.erase(*past);
   }
 
@@ -78,9 +85,20 @@ class sales_sums final : public reporting_fold {
     products_.flush();
     vouchers_.flush();
     staff_.flush();
+    postings_.flush();
   }
 
  private:
+  accounting::reported_facts facts() {
+    return {.method_of =
+                [this](order_id id) {
+                  auto const* const order = orders_.find(id);
+                  return order != nullptr ? order->method : payment_method{};
+                },
+            .payment = [this](payment_id id) { return payments_.find(id); },
+            .reversals = [this] { return payments_.last_change(); }};
+  }
+
   template <typename Event>
   void on(Event const& e) {
     if constexpr (requires { payments_.apply(e, now_); }) {
@@ -150,15 +168,18 @@ class sales_sums final : public reporting_fold {
     not_in_cash_ += e.tender.is_cash() ? minor_units{} : e.amount;
     if (e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff)) {
       if (auto* const order = orders_.find(e.order)) {
-        order->method = kAgencyPrepaid;
+        order->method = is_billed_payment(e.payment) ? kOnAccount : kAgencyPrepaid;
       }
     }
   }
 
   void on(payment_captured const& e) {
     has_captured_ = true;
+    is_opening_ = e.is_opening;
     if (auto* const order = orders_.find(e.order)) {
-      order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.shown_method();
+      if (order->method != kAgencyPrepaid && order->method != kOnAccount) {
+        order->method = e.shown_method();
+      }
       if (order->method == payment_method::counter && not_in_cash_ > e.amount - not_in_cash_) {
         order->method = kCounterTenders;
       }
@@ -238,7 +259,7 @@ class sales_sums final : public reporting_fold {
       auto const place_class =
           order->tickets.empty() ? kNoGroup : std::to_underlying(order->tickets[0].place_class);
       auto const key = key_of(*order, place_class, std::to_underlying(e.cause));
-      days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)}, {});
+      days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)});
       pay_back(*order, e.amount, e.refunded_to, e.voucher);
     }
   }
@@ -266,7 +287,7 @@ class sales_sums final : public reporting_fold {
       auto const key = key_of(*order, std::to_underlying(ticket.place_class),
                               std::to_underlying(refund_cause::disruption));
       products_.deduct(now_.day, key, part);
-      days_.add(now_, key, {.refunded = count(amount)}, part.lines, -1);
+      days_.add(now_, key, {.refunded = count(amount)});
       journeys_.add_sale(ticket.journey, order->money, now_.day, {0, 0, -count(amount)});
     }
     pay_back(*order, e.amount(), e.refunded_to, e.voucher);
@@ -284,11 +305,13 @@ class sales_sums final : public reporting_fold {
     };
     if (e.method == payment_method::counter && std::ranges::all_of(e.stand_ins, is_to_agency)) {
       if (e.channel == sales_channel::agency || !e.stand_ins.empty()) order.method = kAgencyPrepaid;
+      if (std::ranges::any_of(e.stand_ins, is_billed_payment, &refund_part::payment)) {
+        order.method = kOnAccount;
+      }
     } else if (e.method == payment_method::counter &&
                !std::ranges::max(e.stand_ins, {}, &refund_part::amount).tender.empty()) {
       order.method = kCounterTenders;
     }
-    order.sold_on = catalog_.current()->schedule().today(e.sold_at);
     order.tickets = ticket_states(e.tickets);
     if (e.pass) order.card = products_.split(*e.pass);
   }
@@ -303,9 +326,8 @@ class sales_sums final : public reporting_fold {
   }
   void on(card_issued const& e) {
     if (auto* const order = orders_.find(e.order)) {
-      order->sold_on = now_.day;
       auto const price = order->card.lines.at(0).amount;
-      book_card(*order, price, {.orders = 1, .gross = price});
+      if (!is_opening_) book_card(*order, price, {.orders = 1, .gross = price});
     }
   }
   // What was used of a pass stays revenue.
@@ -324,8 +346,9 @@ class sales_sums final : public reporting_fold {
     }
   }
   void on(voucher_adjusted const& e) {
-    auto const movement =
-        e.amount > minor_units{} ? voucher_movement::goodwill : voucher_movement::voided;
+    auto const movement = e.is_opening               ? voucher_movement::imported
+                          : e.amount > minor_units{} ? voucher_movement::goodwill
+                                                     : voucher_movement::voided;
     vouchers_.add(e.money, now_.day, movement, std::abs(count(e.amount)));
   }
 
@@ -417,7 +440,7 @@ class sales_sums final : public reporting_fold {
 
   // The order and the fee of a change count with the first ticket.
   void book_sale(order_state& order) {
-    order.sold_on = now_.day;
+    if (is_opening_) return;
     auto const change = std::exchange(order.replaces, std::nullopt);
     auto amounts = change ? day_amounts{.change_fees = count(change->fee + change->difference_fee)}
                           : day_amounts{.orders = 1};
@@ -437,7 +460,7 @@ class sales_sums final : public reporting_fold {
             int cause = kNoGroup) {
     auto const key = key_of(order, std::to_underlying(ticket.place_class), cause);
     products_.add(now_.day, key, ticket.products, sign);
-    days_.add(now_, key, amounts, ticket.products.lines, sign);
+    days_.add(now_, key, amounts);
     journeys_.add_sale(ticket.journey, order.money, now_.day,
                        {amounts.tickets(), amounts.refunded_tickets, amounts.revenue()});
   }
@@ -455,21 +478,20 @@ class sales_sums final : public reporting_fold {
     if (card.lines.at(0).kind == sold_kind::gift_card) {
       vouchers_.add(order.money, now_.day, voucher_movement::gift_cards, sign * worth);
     } else {
-      // As on its invoice, the refund fee of a pass has the pass's rate.
-      card.lines.at(0).amount = amounts.income();
-      days_.add(now_, key, amounts, card.lines);
+      days_.add(now_, key, amounts);
       journeys_.add_pass_sale(order.money, now_.day, amounts.revenue());
     }
   }
 
   static sales_key key_of(order_state const& order, int place_class, int cause) {
-    return {order.money, order.channel, order.method, order.sold_on, place_class, cause};
+    return {order.money, order.channel, order.method, place_class, cause};
   }
 
   live_catalog const& catalog_;
   event_time now_;
   bool has_captured_ = false;  // in the record being applied
   bool is_void_ = false;       // the same
+  bool is_opening_ = false;    // the same: its order is imported, and no sale
   minor_units not_in_cash_{};  // the same, of its counter payments
   // The same. A buyer's refund is one record, with an event for each order of the booking.
   bool gives_up_disrupted_ = false;
@@ -482,17 +504,19 @@ class sales_sums final : public reporting_fold {
   product_sums products_;
   voucher_sums vouchers_;
   staff_sums staff_;
+  accounting::posting_fold postings_;
 };
 
 }  // namespace
 
-fold_definition sales_fold(live_catalog const& catalog) {
+fold_definition sales_fold(live_catalog const& catalog, accounting::books_basis const& basis) {
   auto const zone = "-- Days in " + catalog.current()->schedule().operator_zone;
   return {.schema = zone + kDaySumsSchema + order_states::schema() + kBreakdownSchema +
                     kJourneySchema + kWaitlistSchema + kPaymentSchema + payment_table::schema() +
-                    kProductSchema + kVoucherSchema + kStaffSchema,
-          .make = [&catalog](sql::connection& db) {
-            return std::make_unique<sales_sums>(db, catalog);
+                    kProductSchema + kVoucherSchema + kStaffSchema +
+                    accounting::posting_fold::schema(basis, catalog.current()->schedule()),
+          .make = [&catalog, basis](sql::connection& db) {
+            return std::make_unique<sales_sums>(db, catalog, basis);
           }};
 }
 

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "back_office/reporting/sum_table.h"
 #include "back_office/reports/order_states.h"
-#include "back_office/reports/sum_table.h"
 #include "sales/event/record.h"
 
 namespace chepiao::reports {

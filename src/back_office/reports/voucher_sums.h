@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "back_office/reports/sum_table.h"
+#include "back_office/reporting/sum_table.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
 
@@ -18,7 +18,7 @@ CREATE TABLE voucher_days (
 ) STRICT, WITHOUT ROWID;
 )sql";
 
-// Why the balances of vouchers change. The last two lower them.
+// Why the balances of vouchers change. `redeemed` and `voided` lower them.
 enum class voucher_movement : std::uint8_t {
   gift_cards,  // sold, less those refunded
   goodwill,
@@ -26,6 +26,7 @@ enum class voucher_movement : std::uint8_t {
   returned,  // of what vouchers had paid
   redeemed,
   voided,
+  imported,  // opening balances
 };
 
 // The part of the fold that mirrors the ledger's account of vouchers.

@@ -2,9 +2,9 @@
 
 #include <cstdint>
 
+#include "back_office/reporting/sum_table.h"
 #include "back_office/reports/journey_sums.h"
 #include "back_office/reports/order_states.h"
-#include "back_office/reports/sum_table.h"
 
 namespace chepiao::reports {
 

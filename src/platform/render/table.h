@@ -42,6 +42,7 @@ struct table {
   // A PDF has these at the top of each page.
   std::string company{};
   std::string logo_png{};
+  instant made_at{};  // in the properties of a spreadsheet, so that its bytes repeat; 1970: now
 };
 
 }  // namespace chepiao::sheets

@@ -44,6 +44,9 @@ class page {
     if (sheet_ == nullptr) {
       throw std::runtime_error{"a spreadsheet cannot be written"};
     }
+    auto properties = lxw_doc_properties{};
+    properties.created = std::chrono::floor<seconds>(t.made_at).time_since_epoch().count();
+    must(workbook_set_properties(book_.get(), &properties));
     bold_ = workbook_add_format(book_.get());
     format_set_bold(bold_);
     for (auto const& each : t.columns) {

@@ -22,7 +22,7 @@ enum class ledger_account : std::uint8_t {
   reversals,  // minus what disputes and external refunds took, less the payouts that they covered
   vouchers,   // owed to whoever has one
   goodwill,   // minus the vouchers that staff issued, less those that they voided
-  counter_tenders,  // as `counter`, for cards and other tenders
+  counter_tenders,   // as `counter`, for cards and other tenders
   opening_balances,  // minus what imported bookings, passes and vouchers are worth
 };
 constexpr auto kLedgerAccounts = int{kEnumCount<ledger_account>};

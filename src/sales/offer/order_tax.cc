@@ -25,12 +25,13 @@ class ride_countries {
   };
 
   ride_countries(held_ticket const& ticket, tax_rules const& rules, timetable const* schedule) {
-    auto const* const run = schedule != nullptr ? schedule->find(ticket.departure.service) : nullptr;
+    auto const* const run =
+        schedule != nullptr ? schedule->find(ticket.departure.service) : nullptr;
     if (run != nullptr && position(ticket.to) < run->calls.size()) {
       auto const calls = std::span{run->calls}.subspan(
           position(ticket.from), position(ticket.to) - position(ticket.from) + 1);
-      is_measured_ = run->distance_usable &&
-                     std::ranges::count(calls, kNoDistance, &call::distance_m) == 0;
+      is_measured_ =
+          run->distance_usable && std::ranges::count(calls, kNoDistance, &call::distance_m) == 0;
       for (auto i = std::size_t{1}; i < calls.size(); ++i) {
         add_segment(rules, *schedule, calls[i - 1], calls[i]);
       }
@@ -46,7 +47,10 @@ class ride_countries {
 
  private:
   // Without a crossing, the border is half way.
-  void add_segment(tax_rules const& rules, timetable const& schedule, call const& a, call const& b) {
+  void add_segment(tax_rules const& rules,
+                   timetable const& schedule,
+                   call const& a,
+                   call const& b) {
     auto const length = std::max<std::int64_t>(
         1, is_measured_ ? b.distance_m - a.distance_m : std::int64_t{b.arrives_s} - a.departs_s);
     auto const& from = schedule.stations[position(a.at)].code;
@@ -83,7 +87,8 @@ class order_rounding {
     auto const known = std::ranges::find(sums_, rate, &tax_line::rate);
     auto& sum = known != sums_.end() ? *known : sums_.emplace_back();
     auto const before = std::exchange(sum, tax_line_of(rate, sum.gross() + gross));
-    return {.rate = rate, .base = sum.base - before.base, .tax = sum.tax - before.tax, .item = item};
+    return {
+        .rate = rate, .base = sum.base - before.base, .tax = sum.tax - before.tax, .item = item};
   }
 
  private:

@@ -9,6 +9,7 @@
 #include <spdlog/spdlog.h>
 
 #include "platform/base/large_file.h"
+#include "platform/db/open_database.h"
 #include "platform/db/sql.h"
 #include "platform/journal/open_journal.h"
 #include "server/cluster/seen_rows.h"
@@ -58,6 +59,17 @@ catalog_activated const* last_activation_in(std::vector<chepiao::record> const& 
   return found;
 }
 
+// If the leader stores another one later, this node rebuilds its sums when it takes over.
+accounting::books_basis leaders_books_basis(module_environment const& env) {
+  try {
+    auto db = open_reader(env.config.folder / back_office_store().name);
+    return accounting::read_books_basis(db);
+  } catch (sql::error const& e) {  // also while a leader of an older release lacks the tables
+    spdlog::info("the tax rates of earlier sales cannot be read yet: {}", e.what());
+    return {};
+  }
+}
+
 }  // namespace
 
 struct journal_follower::local_stores {
@@ -65,7 +77,7 @@ struct journal_follower::local_stores {
       : log{journal::open_journal(env.config.folder)},
         read_model{env, last_stored_seq(*log)},
         projected_at_start{read_model.orders->applied_seq()},
-        reporting{env.config.folder, env.catalog, *log} {}
+        reporting{env.config.folder, env.catalog, *log, leaders_books_basis(env)} {}
 
   std::unique_ptr<journal::log> const log;  // of the reporting threads
   std::mutex log_mutex;

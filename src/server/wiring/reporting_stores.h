@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "back_office/accounting/books_basis.h"
 #include "back_office/reporting/reporting_store.h"
 #include "platform/journal/journal.h"
 #include "sales/live_catalog/live_catalog.h"
@@ -12,7 +13,10 @@ namespace chepiao::app {
 // other.
 struct reporting_stores {
   // The log is only used here. The catalog outlives the stores.
-  reporting_stores(std::filesystem::path const& data_folder, live_catalog&, journal::log&);
+  reporting_stores(std::filesystem::path const& data_folder,
+                   live_catalog&,
+                   journal::log&,
+                   accounting::books_basis const&);
 
   // The source is read by two threads.
   void start(journal_source const&);

@@ -1,10 +1,10 @@
-#include "back_office/reports/sum_table.h"
+#include "back_office/reporting/sum_table.h"
 
 #include <vector>
 
 #include <fmt/format.h>
 
-namespace chepiao::reports {
+namespace chepiao {
 
 std::string adding_insert(std::string_view table,
                           std::size_t keys,
@@ -19,4 +19,4 @@ std::string adding_insert(std::string_view table,
                      fmt::join(parameters, ", "), fmt::join(additions, ", "));
 }
 
-}  // namespace chepiao::reports
+}  // namespace chepiao

@@ -12,7 +12,7 @@
 #include "platform/db/sql.h"
 #include "platform/db/values.h"
 
-namespace chepiao::reports {
+namespace chepiao {
 
 // An INSERT of a row of `table` whose values are added to those of an existing row.
 std::string adding_insert(std::string_view table,
@@ -54,4 +54,4 @@ class sum_table {
   std::map<std::tuple<Keys...>, values> pending_;
 };
 
-}  // namespace chepiao::reports
+}  // namespace chepiao
