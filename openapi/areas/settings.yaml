@@ -91,13 +91,29 @@ schemas:
       - {type: integer}
       - type: array
         items:
-          type: object
-          required: [from, permille]
-          properties:
-            from: {type: string, format: date}
-            permille: {type: integer}
-            products: {type: array, items: {type: string}, description: "Codes of the fares, extras and passes that it is for. Absent: the general rate."}
-        description: Tax rates.
+          oneOf:
+            - type: object
+              description: A tax rate.
+              required: [from, permille]
+              properties:
+                from: {type: string, format: date}
+                permille: {type: integer}
+                products: {type: array, items: {type: string}, description: "Codes of the fares, extras and passes that it is for. Absent: the general rate."}
+                country: {type: string, description: "Where it is due, as an ISO 3166-1 code. Absent: in the seller's country."}
+                up_to_km: {type: integer, description: Only for rides of at most this length within that country.}
+                cross_border: {type: boolean, description: Only for rides in more than one country.}
+            - type: object
+              description: The stations in a country other than the seller's.
+              required: [code, stations]
+              properties:
+                code: {type: string, description: ISO 3166-1.}
+                stations: {type: array, items: {type: string}}
+            - type: object
+              description: A border crossing between two consecutive stops.
+              required: [between, km]
+              properties:
+                between: {type: array, items: {type: string}, description: The codes of both stations.}
+                km: {type: object, additionalProperties: {type: integer}, description: The distance in each country.}
       - {type: "null"}
 
   OperatorSetting:
@@ -106,7 +122,7 @@ schemas:
     properties:
       name: {type: string}
       group: {type: string, enum: [operator, invoices, sales, accounts, connections, disruptions]}
-      type: {type: string, enum: [text, url, currency, zone, country, tax_rates, integer, choice]}
+      type: {type: string, enum: [text, url, currency, zone, country, tax_rates, station_countries, border_crossings, integer, choice]}
       title:
         type: object
         required: [en, zh]

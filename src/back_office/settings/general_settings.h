@@ -73,12 +73,44 @@ inline constexpr auto kGeneralSettings = std::to_array<general_setting>({
      "country",
      {"Seller's country", "销售方国家或地区"},
      {"Where the seller is registered.", "销售方的注册地。"}},
+    {"seller-iban",
+     kInvoiceGroup,
+     "text",
+     {"IBAN or account number", "银行账号或 IBAN"},
+     {"Printed on invoices that are still to be paid.", "打印在尚未付款的发票上。"}},
+    {"seller-bic",
+     kInvoiceGroup,
+     "text",
+     {"BIC", "银行识别码（BIC）"},
+     {"The bank's SWIFT code, for payments from abroad.", "开户银行的 SWIFT 代码，用于境外汇款。"}},
+    {"seller-bank",
+     kInvoiceGroup,
+     "text",
+     {"Bank", "开户银行"},
+     {"Printed beside the account.", "与银行账号一同打印。"}},
     {"tax-rates",
      kInvoiceGroup,
      "tax_rates",
      {"Tax rates", "税率"},
-     {"Fares include tax. Each rate applies from its date until the next one.",
-      "票价为含税价。每档税率自其起始日期起适用，直至下一档。"}},
+     {"Fares include tax. A sale is recorded with the rates of its day, so a change affects only "
+      "later sales. A rate for a product comes first, then one for rides across a border, then the "
+      "one for the shortest distance.",
+      "票价为含税价。每笔销售按当天的税率记录，修改只影响此后的销售。指定产品的税率优先，"
+      "其次是跨境行程的税率，再次是里程上限最小的税率。"}},
+    {"station-countries",
+     kInvoiceGroup,
+     "station_countries",
+     {"Stations abroad", "境外车站"},
+     {"A ride across a border is taxed in each country, by distance. Other stations are in the "
+      "seller's country.",
+      "跨境行程按里程在各国分别计税。未列出的车站视为位于销售方所在的国家或地区。"}},
+    {"border-crossings",
+     kInvoiceGroup,
+     "border_crossings",
+     {"Border crossings", "跨境区间"},
+     {"How the distance between two consecutive stops divides among countries, in both directions. "
+      "Without an entry, the border is half way.",
+      "相邻两个停靠站之间的里程在各国的分配，双向适用。未设置时，边境按中点计算。"}},
 });
 
 }  // namespace chepiao

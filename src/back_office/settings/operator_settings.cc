@@ -1,13 +1,12 @@
 #include "back_office/settings/operator_settings.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "back_office/settings/general_settings.h"
+#include "back_office/settings/invoice_settings.h"
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_view.h"
@@ -17,14 +16,11 @@
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/utf8.h"
-#include "retail/documents/invoice_rules.h"
 
 namespace chepiao {
 namespace {
 
 namespace json = boost::json;
-
-constexpr auto kTaxRatesMax = std::size_t{100};
 
 json::value selling_value(selling_setting const& row,
                           sale_limits const& sale,
@@ -32,28 +28,6 @@ json::value selling_value(selling_setting const& row,
   auto const number = row.field.read(sale, changes);
   return row.is_choice() ? json::value(row.choices.at(static_cast<std::size_t>(number)).value)
                          : json::value(number);
-}
-
-json::object tax_rate_json(std::string const& from,
-                           std::int64_t permille,
-                           std::vector<std::string> const& products) {
-  auto out = json::object{{"from", from}, {"permille", permille}};
-  if (!products.empty()) {
-    out["products"] = texts_json(products);
-  }
-  return out;
-}
-
-json::object invoice_values(invoice_terms const& terms) {
-  auto rates = json::array{};
-  for (auto const& rate : terms.taxes.rates) {
-    rates.emplace_back(tax_rate_json(to_text(rate.from), rate.permille, rate.products));
-  }
-  return {{"seller-name", text_or_null(terms.seller.name)},
-          {"seller-tax-number", text_or_null(terms.seller.tax_number)},
-          {"seller-address", text_or_null(terms.seller.address)},
-          {"seller-country", terms.seller.country},
-          {"tax-rates", std::move(rates)}};
 }
 
 json::object values_with(catalog_bundle const& content,
@@ -67,7 +41,7 @@ json::object values_with(catalog_bundle const& content,
                           {"zone", network.operator_zone}};
   auto terms = invoice_terms_of(content);
   if (content.invoice_terms.empty()) terms.seller.name.clear();
-  auto const invoice = invoice_values(terms);
+  auto const invoice = invoice_setting_values(terms);
   out.insert(invoice.begin(), invoice.end());
   for (auto const& row : selling_setting_table()) {
     out[row.name] = selling_value(row, sale, changes);
@@ -85,7 +59,7 @@ std::string default_seller_country(catalog_bundle content) {
 }
 
 json::object description_of(general_setting const& row, catalog_bundle const& content) {
-  auto defaults = invoice_values({});
+  auto defaults = invoice_setting_values({});
   defaults["country"] = implied_country(content);
   defaults["seller-country"] = default_seller_country(content);
   auto const* const usual = defaults.if_contains(row.name);
@@ -118,78 +92,6 @@ json::object description_of(selling_setting const& row, catalog_bundle const& co
     out["unit"] = row.unit;
   }
   return out;
-}
-
-// A rate outlives its product, whose tickets may still be invoiced.
-std::set<std::string> taxable_codes(catalog_bundle const& content) {
-  auto out = std::set<std::string>{};
-  auto const book = product_book::parse(content.products, "products.toml");
-  for (auto const& each : book.products) {
-    out.insert(each.name.code);
-  }
-  auto const terms = invoice_terms_of(content);
-  for (auto const& rate : terms.taxes.rates) {
-    out.insert(rate.products.begin(), rate.products.end());
-  }
-  return out;
-}
-
-draft_result<json::array> read_tax_rates(field_reader const& in,
-                                         std::set<std::string> const& codes) {
-  constexpr auto kProductsPerRateMax = std::size_t{200};
-  auto by_day = std::map<std::pair<service_day, std::vector<std::string>>, std::int64_t>{};
-  auto rated = std::set<std::pair<service_day, std::string>>{};
-  for (auto const& rate : TRY(in.objects("tax-rates", 0, kTaxRatesMax))) {
-    TRY(rate.only({"from", "permille", "products"}));
-    auto const from = TRY(rate.day("from"));
-    if (!from) return rate.fail("from", "is required", "不能为空");
-    auto key = std::pair{*from, TRY(rate.texts("products", 0, kProductsPerRateMax))};
-    auto const permille = TRY(rate.number("permille", 0, kTaxPermilleMax));
-    for (auto const& code : key.second) {
-      if (!codes.contains(code)) {
-        return rate.fail("products",
-                         fmt::format("has {}, which is not the code of a product{}", code,
-                                     did_you_mean(code, codes)),
-                         fmt::format("包含不存在的产品代码 {}", code));
-      }
-      if (!rated.emplace(*from, code).second) {
-        return rate.fail("products", "has a product that already has a rate from this date",
-                         "包含在该日期已设置税率的产品");
-      }
-    }
-    if (!by_day.emplace(std::move(key), permille).second) {
-      return rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
-    }
-  }
-  auto out = json::array{};
-  for (auto const& [key, permille] : by_day) {
-    out.emplace_back(tax_rate_json(to_text(key.first), permille, key.second));
-  }
-  return out;
-}
-
-// The document `invoice-terms`; empty if everything has its default.
-draft_result<json::object> invoice_document(field_reader const& in, catalog_bundle const& content) {
-  auto const operator_name = TRY(in.text("name"));
-  auto const country = in.has("seller-country")
-                           ? en16931_country(plain_code(TRY(in.text("seller-country"))))
-                           : std::string{};
-  if (!country) {
-    return in.fail("seller-country", "must be an ISO 3166-1 code such as DE",
-                   "应为 ISO 3166-1 国家或地区代码，如 CN");
-  }
-  auto const name = TRY(in.text("seller-name"));
-  auto const tax_number = plain_code(TRY(in.text("seller-tax-number")));
-  auto const address = TRY(in.text("seller-address", 1000));
-  auto rates = TRY(read_tax_rates(in, taxable_codes(content)));
-  if (name.empty() && tax_number.empty() && address.empty() && rates.empty() && country->empty()) {
-    return {};
-  }
-  return json::object{{"seller", json::object{{"name", name.empty() ? operator_name : name},
-                                              {"tax_number", text_or_null(tax_number)},
-                                              {"address", text_or_null(address)},
-                                              {"country", text_or_null(*country)}}},
-                      {"tax", rates.empty() ? json::value{} : json::value(std::move(rates))}};
 }
 
 draft_result<json::value> read_selling_value(field_reader const& in, selling_setting const& row) {
@@ -294,7 +196,9 @@ draft_result<catalog_bundle> with_settings(catalog_bundle const& content,
   }
   if (changes_group(kInvoiceGroup)) {
     auto terms = TRY(invoice_document(in, content));
-    TRY(put("invoice-terms", std::move(terms)));
+    if (auto const done = put("invoice-terms", std::move(terms)); !done) {
+      return draft_refusal{named_as_setting(done.error())};
+    }
   }
   auto selling = view.find("selling-settings", {}).value_or(json::object{});
   for (auto const& row : selling_setting_table()) {

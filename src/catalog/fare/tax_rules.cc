@@ -7,18 +7,20 @@
 
 #include <fmt/format.h>
 
-#include "platform/text/ascii.h"
+#include "platform/text/country_code.h"
 #include "platform/text/toml_reader.h"
 
 namespace chepiao {
 namespace {
 
-std::string checked_tax_country(toml_reader const& in, std::string_view typed) {
-  auto code = upper_case(typed);
-  if (code.size() != 2 || !std::ranges::all_of(code, is_upper)) {
-    in.fail(fmt::format("\"{}\" is not a country's code of two letters, such as \"DE\"", typed));
+std::string checked_tax_country(toml_reader const& in,
+                                std::string_view key,
+                                std::string_view typed) {
+  auto code = parse_country(typed);
+  if (!code) {
+    in.fail(fmt::format("{} needs an ISO 3166-1 code such as DE, and not \"{}\"", key, typed));
   }
-  return code;
+  return *std::move(code);
 }
 
 tax_rule read_tax_rule(toml_reader const& in) {
@@ -34,7 +36,7 @@ tax_rule read_tax_rule(toml_reader const& in) {
   auto out = tax_rule{.from = *from,
                       .permille = static_cast<std::int32_t>(*permille),
                       .products = in.texts("products")};
-  if (in.has("country")) out.country = checked_tax_country(in, in.text("country"));
+  if (in.has("country")) out.country = checked_tax_country(in, "country", in.text("country"));
   if (in.has("up_to_km")) {
     out.up_to_km = static_cast<std::int32_t>(in.required_number("up_to_km", 1, kTaxKmMax));
   }
@@ -66,12 +68,13 @@ border_crossing read_border_crossing(toml_reader const& in) {
   in.allow_keys({"between", "km"});
   auto const stations = in.texts("between");
   auto const km = in.subtable("km");
-  if (stations.size() != 2 || stations[0] == stations[1] || !km || km->table().empty()) {
-    in.fail("a crossing needs two stations in `between`, and km = {DE = 12, AT = 68}");
+  if (stations.size() != 2 || stations[0] == stations[1]) {
+    in.fail("between must name two different stations");
   }
+  if (!km || km->table().empty()) in.fail("km is missing");
   auto out = border_crossing{.between = {stations[0], stations[1]}};
   for (auto const& [country, value] : km->table()) {
-    out.km[checked_tax_country(in, country.str())] =
+    out.km[checked_tax_country(in, "km", country.str())] =
         static_cast<std::int32_t>(km->required_number(country.str(), 1, kTaxKmMax));
   }
   return out;
@@ -92,14 +95,14 @@ auto specificity_of(tax_rule const& rule) {
 }  // namespace
 
 tax_rules tax_rules::read(toml_reader const& whole, std::string home) {
-  auto out = tax_rules{.home = std::move(home)};
+  auto out = tax_rules{.home = parse_country(home).value_or(home)};
   read_tax_rates(whole, out);
   for (auto const& in : whole.subtables("country")) {
     in.allow_keys({"code", "stations"});
-    auto const code = checked_tax_country(in, in.text("code"));
+    auto const code = checked_tax_country(in, "code", in.required_text("code"));
     for (auto const& station : in.texts("stations")) {
       if (!out.station_countries.emplace(station, code).second) {
-        in.fail(fmt::format("stations: {} is listed twice", station));
+        in.fail(fmt::format("stations lists a station a second time: {}", station));
       }
     }
   }
@@ -107,7 +110,7 @@ tax_rules tax_rules::read(toml_reader const& whole, std::string home) {
     auto crossing = read_border_crossing(in);
     auto const& [a, b] = crossing.between;
     if (out.crossing_between(a, b) != nullptr) {
-      in.fail(fmt::format("between: {} and {} already have a crossing", a, b));
+      in.fail(fmt::format("between names stations that already have a crossing: {}, {}", a, b));
     }
     out.crossings.push_back(std::move(crossing));
   }

@@ -280,8 +280,11 @@ void add_rule_collections(collection_list& all) {
                                        {"stations", "plan.protect.part"},
                                        {"classes", "plan.protect.class"}}},
       &catalog_bundle::quotas));
-  all.push_back(std::make_unique<toml_document>(collection::shape{.name = "invoice-terms"},
-                                                &catalog_bundle::invoice_terms));
+  all.push_back(std::make_unique<toml_document>(
+      collection::shape{
+          .name = "invoice-terms",
+          .references = {{"stations", "country.stations"}, {"stations", "crossing.between"}}},
+      &catalog_bundle::invoice_terms));
   all.push_back(std::make_unique<toml_document>(collection::shape{.name = "selling-settings"},
                                                 &catalog_bundle::settings));
 }

@@ -151,6 +151,16 @@ std::string reason_in_chinese(std::string_view reason) {
       {" standard is only for the fare that is sold when an order names none",
        " 为 standard 的只能是默认票价类型"},
       {" must rise from one group to the next, for at most 10 groups", " 应逐档递增，最多 10 档"},
+      {" must be true or false", " 应为 true 或 false"},
+      {" must be a list of tables or of codes", " 应为对象列表或代码列表"},
+      {" needs an ISO 3166-1 code such as DE, and not ",
+       " 应使用 ISO 3166-1 国家或地区代码（如 CN），不能是 "},
+      {" must name two different stations", " 应为两个不同的车站"},
+      {" lists a station a second time: ", " 重复列出了车站 "},
+      {" names stations that already have a crossing: ", " 中的车站已设置过跨境区间："},
+      {" must be an IBAN with the right check digits, or an account number in digits",
+       " 应为校验位正确的 IBAN，或由数字组成的银行账号"},
+      {" must be a BIC of 8 or 11 characters, such as ", " 应为 8 位或 11 位的 BIC，如 "},
       {" must be higher for a larger group", " 应随人数增加而提高"},
   });
   for (auto const& [en, zh] : kPhrases) {

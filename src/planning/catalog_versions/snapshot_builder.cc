@@ -66,11 +66,8 @@ parsed_texts parse_texts(catalog_snapshot& out) {
     out.limits.sale_times =
         read_table_text(out.schedule(), content.sale_times, "sale_times.csv", read_sale_times);
   });
-  parse("invoice_terms", content.invoice_terms, [&] {
-    auto const terms = invoice_terms_of(content);
-    out.taxes = terms.taxes;
-    out.taxes.home = terms.seller.country;
-  });
+  parse("invoice_terms", content.invoice_terms,
+        [&] { out.taxes = invoice_terms_of(content).taxes; });
   parse("products", content.products, [&] {
     out.products = product_book::parse(content.products, "products.toml");
     out.products.bind(out.schedule(), out.prices());
@@ -167,7 +164,8 @@ invoice_terms invoice_terms_of(catalog_bundle const& content) {
   auto terms = content.invoice_terms.empty()
                    ? invoice_terms{.seller = {.name = content.schedule->name}, .taxes = {}}
                    : invoice_terms::parse(content.invoice_terms, "invoices.toml");
-  if (!stated_seller_country(content)) terms.seller.country = country_of(content);
+  if (!stated_seller_country(content))
+    terms.seller.country = terms.taxes.home = country_of(content);
   return terms;
 }
 

@@ -44,7 +44,8 @@ bank_account read_bank_account(toml_reader const& seller) {
 invoice_terms invoice_terms::parse(std::string_view text, std::string const& name) {
   auto const file =
       toml_file{.name = name,
-                .dialect = {.not_table = "{key} must be a table: [[{key}]]",
+                .dialect = {.error = "{file}: line {line}: {reason}",
+                            .not_table = "{key} must be a table: [[{key}]]",
                             .not_list = "{key} must be a list of tables or of codes"}};
   auto const parsed = file.parse(text);
   auto const whole = toml_reader{file, parsed};
@@ -71,10 +72,6 @@ invoice_terms invoice_terms::load(std::filesystem::path const& path) {
                  problem);
   }
   return terms;
-}
-
-std::int32_t invoice_terms::permille_on(std::string_view day, std::string_view product) const {
-  return taxes.rate_of({.sold_on = parse_service_day(day).value(), .product = product}).permille;
 }
 
 }  // namespace chepiao

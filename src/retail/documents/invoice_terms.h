@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -20,10 +19,6 @@ struct invoice_terms {
   // Throws std::runtime_error with the reason and where it stands.
   static invoice_terms parse(std::string_view text, std::string const& name);
   static invoice_terms load(std::filesystem::path const&);
-
-  // The rate on a day (2026-11-23) of the fare, extra or pass with this code. Without a code, or
-  // without a rate of its own by then, the general rate.
-  std::int32_t permille_on(std::string_view day, std::string_view product = {}) const;
 };
 
 }  // namespace chepiao

@@ -85,6 +85,11 @@ TEST(invoice, goes_on_to_another_page_when_there_are_many_tickets) {
   EXPECT_EQ(test::pdf_pages(pdf_of(std::vector{i})), 3);
 }
 
+std::int32_t permille_on(invoice_terms const& terms, char const* day, char const* product = "") {
+  return terms.taxes.rate_of({.sold_on = parse_service_day(day).value(), .product = product})
+      .permille;
+}
+
 TEST(invoice_terms, say_what_part_of_a_price_is_tax_on_a_day) {
   auto const terms = invoice_terms::parse(R"(
 [seller]
@@ -99,9 +104,9 @@ permille = 90
 )",
                                           "invoices.toml");
   EXPECT_EQ(terms.seller.country, "CH");
-  EXPECT_EQ(terms.permille_on("2019-03-31"), 0);
-  EXPECT_EQ(terms.permille_on("2026-12-31"), 90);
-  EXPECT_EQ(terms.permille_on("2027-01-01"), 60);
+  EXPECT_EQ(permille_on(terms, "2019-03-31"), 0);
+  EXPECT_EQ(permille_on(terms, "2026-12-31"), 90);
+  EXPECT_EQ(permille_on(terms, "2027-01-01"), 60);
 }
 
 TEST(invoice_terms, are_refused_when_they_are_no_terms) {
@@ -123,11 +128,11 @@ tax = [
   { from = 2027-01-01, permille = 0, products = ["pet"] },
 ])",
                                           "invoices.toml");
-  EXPECT_EQ(terms.permille_on("2024-12-31", "bike"), 70);
-  EXPECT_EQ(terms.permille_on("2027-01-01", "bike"), 190);
-  EXPECT_EQ(terms.permille_on("2027-01-01", "pet"), 0);
-  EXPECT_EQ(terms.permille_on("2027-01-01", "saver"), 90);
-  EXPECT_EQ(terms.permille_on("2025-06-01"), 70);
+  EXPECT_EQ(permille_on(terms, "2024-12-31", "bike"), 70);
+  EXPECT_EQ(permille_on(terms, "2027-01-01", "bike"), 190);
+  EXPECT_EQ(permille_on(terms, "2027-01-01", "pet"), 0);
+  EXPECT_EQ(permille_on(terms, "2027-01-01", "saver"), 90);
+  EXPECT_EQ(permille_on(terms, "2025-06-01"), 70);
 }
 
 TEST(invoice, has_a_subtotal_for_each_rate) {

@@ -78,7 +78,8 @@ export default {
     version: 'Version', policy: 'Method', protect: 'Reserved seats', min_segments: 'Minimum segments',
     boards_at: 'Boarding at', part: 'Between', release: 'Release', hours: 'Hours before departure',
     left_percent: 'Still reserved (%)', seller: 'Seller', tax_number: 'Tax number', address: 'Address',
-    country: 'Country', tax: 'Tax',
+    country: 'Country', tax: 'Tax', iban: 'IBAN or account number', bic: 'BIC', bank: 'Bank', up_to_km: 'Up to (km)',
+    cross_border: 'Only across a border', crossing: 'Border crossing', between: 'Between',
   },
   fieldsWithin: { tax: { permille: 'Rate' }, rounding: { mode: 'Direction' }, refund: { minimum: 'Minimum fee' }, tiers: { percent: 'Fee (%)' } },
   modes: { automatic: 'Automatic', bus: 'Bus', rail: 'Rail', ferry: 'Ferry' },
@@ -312,7 +313,7 @@ export default {
       passenger_types: 'Passenger types', products: 'Products', discounts: 'Return and group discounts',
     },
     words: {
-      operator: 'operator name', url: 'website', currency: 'currency', zone: 'time zone', classes: 'classes',
+      operator: 'operator name', url: 'website', country: 'country', currency: 'currency', zone: 'time zone', classes: 'classes',
       calendars: 'calendars', transfers: 'transfer rules', formations: 'seat maps and vehicles', quotas: 'quotas',
       forecasts: 'forecasts', transfer_times: 'transfer times', sale_times: 'sale times', preset: 'preset', invoice_terms: 'invoice terms',
       settings: 'selling settings', code: 'code', name: 'name', other_names: 'search names', city: 'city', location: 'position',

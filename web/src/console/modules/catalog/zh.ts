@@ -60,7 +60,8 @@ export default {
     version: '版本', policy: '分配方式', protect: '预留席位', min_segments: '最少区间数',
     boards_at: '上车站', part: '区段', release: '释放', hours: '发车前小时数',
     left_percent: '保留比例（%）', seller: '销售方', tax_number: '税号', address: '地址',
-    country: '国家或地区', tax: '税',
+    country: '国家或地区', tax: '税', iban: '银行账号或 IBAN', bic: '银行识别码（BIC）', bank: '开户银行', up_to_km: '里程上限（公里）',
+    cross_border: '仅限跨境', crossing: '跨境区间', between: '区间',
   },
   fieldsWithin: { tax: { permille: '税率' }, rounding: { mode: '方向' }, refund: { minimum: '最低手续费' }, tiers: { percent: '手续费（%）' } },
   modes: { automatic: '自动判断', bus: '汽车', rail: '铁路', ferry: '轮渡' },
@@ -246,7 +247,7 @@ export default {
     off: '减免 {percent}%',
     parts: { stations: '车站', services: '班次', formations: '车型', fares: '票价', rules: '退改规则', passenger_types: '票种', products: '产品', discounts: '往返和团体优惠' },
     words: {
-      operator: '运营方名称', url: '网址', currency: '货币', zone: '时区', classes: '席别', calendars: '开行日历', transfers: '换乘规则',
+      operator: '运营方名称', url: '网址', country: '国家或地区', currency: '货币', zone: '时区', classes: '席别', calendars: '开行日历', transfers: '换乘规则',
       formations: '座位图和车型', quotas: '票额', forecasts: '需求预测', transfer_times: '换乘时间', sale_times: '起售时间', preset: '预设', invoice_terms: '发票设置',
       settings: '售票设置', code: '代码', name: '名称', other_names: '拼音或别名', city: '城市', location: '位置', key: '唯一标识', numbers: '班次号',
       kind: '类型或线路', stops: '停站', times: '时刻', distances: '里程', days: '日期', formation: '车型', mode: '交通方式', coaches: '单元', seats: '座位',

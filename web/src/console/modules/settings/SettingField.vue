@@ -5,16 +5,20 @@ import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { locale } from '@/i18n'
+import { countryName, countryOptions } from '@/i18n/countries'
 import { useSettingsStore } from '@/stores/settings'
-import ListInput from '../pricing/form/ListInput.vue'
 import NumberInput from '../pricing/form/NumberInput.vue'
-import RowList from '../pricing/form/RowList.vue'
 import SelectInput from '../pricing/form/SelectInput.vue'
 import TextInput from '../pricing/form/TextInput.vue'
-import type { Setting, SettingValue, TaxRate } from './api'
+import CrossingList from './CrossingList.vue'
+import StationCountryList from './StationCountryList.vue'
+import TaxRateList from './TaxRateList.vue'
+import type { BorderCrossing, Setting, SettingValue, StationCountry, TaxRate } from './api'
+import { countriesWithoutRate } from './taxRules'
 import { inLanguage, useValueText } from './valueText'
 
-const { setting } = defineProps<{ setting: Setting }>()
+// `values`: those of the whole form, by name.
+const { setting, values } = defineProps<{ setting: Setting; values: Record<string, SettingValue | undefined> }>()
 const value = defineModel<SettingValue | undefined>({ required: true })
 
 const { t } = useI18n()
@@ -27,6 +31,8 @@ const modelAs = <Value extends SettingValue>() => computed({ get: () => (value.v
 const number = modelAs<number>()
 const text = modelAs<string>()
 const rates = modelAs<TaxRate[]>()
+const stationCountries = modelAs<StationCountry[]>()
+const crossings = modelAs<BorderCrossing[]>()
 
 const title = computed(() => inLanguage(setting.title))
 const label = computed(() => (setting.unit ? t('c.settings.inUnit', { title: title.value, unit: t(`c.settings.unit.${setting.unit}`) }) : title.value))
@@ -46,20 +52,23 @@ const facts = computed(() =>
     setting.default !== null && !Array.isArray(setting.default) && t('c.settings.default', { value: valueText(setting, setting.default) }),
   ].filter(Boolean).join(' · '),
 )
-const isRepeated = (rate: TaxRate) => rates.value?.find(({ from, products }) => from === rate.from && String(products) === String(rate.products)) !== rate && t('c.settings.repeatedDate')
+
+const home = computed(() => String(values['seller-country'] ?? ''))
+const untaxedCountries = computed(() => {
+  if (setting.type !== 'tax_rates') return ''
+  const codes = countriesWithoutRate(rates.value ?? [], (values['station-countries'] ?? []) as StationCountry[], (values['border-crossings'] ?? []) as BorderCrossing[], home.value)
+  return codes.map((code) => countryName(code, locale.value)).join(', ')
+})
 </script>
 
 <template>
-  <div class="grid gap-x-8 gap-y-1 py-3 first:pt-0 last:pb-0 md:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]" :data-setting="setting.name">
+  <div :id="setting.name" class="grid scroll-mt-20 gap-x-8 gap-y-1 py-3 first:pt-0 last:pb-0 md:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]" :data-setting="setting.name">
     <NumberInput v-if="setting.type === 'integer'" v-model="number" :path="setting.name" :label="label" :min="setting.min" :max="setting.max" :placeholder="String(setting.default)" />
     <SelectInput v-else-if="setting.type === 'choice'" v-model="text" :path="setting.name" :label="label" :options="choices" />
-    <RowList v-else-if="setting.type === 'tax_rates'" v-slot="{ row, index }" v-model="rates" :label="label" :add-text="$t('c.settings.addRate')" :create="() => ({ from: '', permille: 0 })">
-      <div class="grid grid-cols-[minmax(0,3fr)_minmax(0,2fr)] gap-2">
-        <TextInput v-model="row.from" type="date" :path="`${setting.name}[${index}].from`" :label="$t('c.ui.from')" :error="isRepeated(row)" required />
-        <NumberInput v-model="row.permille" :path="`${setting.name}[${index}].permille`" :label="$t('c.settings.rate')" :decimals="1" :max="setting.max" required />
-        <div class="col-span-2"><ListInput v-model="row.products" :path="`${setting.name}[${index}].products`" :label="$t('c.settings.rateProducts')" /></div>
-      </div>
-    </RowList>
+    <SelectInput v-else-if="setting.type === 'country'" v-model="text" :path="setting.name" :label="label" :options="countryOptions(locale, text)" />
+    <TaxRateList v-else-if="setting.type === 'tax_rates'" v-model="rates" :setting="setting" :label="label" :home="home" />
+    <StationCountryList v-else-if="setting.type === 'station_countries'" v-model="stationCountries" :name="setting.name" :label="label" />
+    <CrossingList v-else-if="setting.type === 'border_crossings'" v-model="crossings" :name="setting.name" :label="label" :home="home" />
     <div v-else>
       <TextInput v-model="text" :path="setting.name" :label="label" :list="suggestions.length ? listId : undefined" :required="['name', 'currency', 'zone'].includes(setting.name)" />
       <datalist v-if="suggestions.length" :id="listId">
@@ -73,6 +82,7 @@ const isRepeated = (rate: TaxRate) => rates.value?.find(({ from, products }) => 
         {{ $t('c.goLive.warnings.guests_need_mail') }}
         <RouterLink to="/go-live" class="underline">{{ $t('c.goLive.steps.mail.title') }}</RouterLink>
       </p>
+      <p v-if="untaxedCountries" class="text-warn">{{ $t('c.settings.noRateFor', { countries: untaxedCountries }) }}</p>
       <p v-if="setting.overridden_by" class="text-warn">
         <StatusTag tone="warn">{{ $t('c.settings.overridden') }}</StatusTag>
         {{ $t('c.settings.overriddenBy', { source: setting.overridden_by, value: valueText(setting, setting.effective) }) }}

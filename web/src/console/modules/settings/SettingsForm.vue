@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // All settings in one form. Saving sends those that were changed, and puts them in force.
-import { computed, reactive, ref, watch } from 'vue'
+import { computed, onMounted, reactive, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { confirmAction } from '@/console/composables/confirm'
 import { toast } from '@/console/composables/toast'
@@ -40,6 +40,9 @@ function reset() {
   ++resets.value
 }
 reset()
+
+// A link may name a setting.
+onMounted(() => document.getElementById(location.hash.slice(1))?.scrollIntoView())
 
 // Takes over what others have changed, and keeps what is being typed.
 watch(
@@ -81,7 +84,7 @@ useLeaveWarning(() => changed.value.length > 0)
     <fieldset :key="resets" :disabled="!mayChange" class="min-w-0 space-y-4">
       <PageSection v-for="group in groups" :key="group" :heading="$t(`c.settings.group.${group}`)">
         <div class="divide-y divide-line">
-          <SettingField v-for="setting in stored.settings.filter((each) => each.group === group)" :key="setting.name" v-model="values[setting.name]" :setting="setting" />
+          <SettingField v-for="setting in stored.settings.filter((each) => each.group === group)" :key="setting.name" v-model="values[setting.name]" :setting="setting" :values="values" />
         </div>
       </PageSection>
     </fieldset>

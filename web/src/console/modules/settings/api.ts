@@ -6,7 +6,10 @@ export type Setting = Schemas['OperatorSetting']
 export type Settings = Schemas['OperatorSettings']
 export type SettingValue = Schemas['SettingValue']
 export type HistoryEntry = Schemas['SettingsHistoryEntry']
-export type TaxRate = Extract<SettingValue, unknown[]>[number]
+export type SettingItem = Extract<SettingValue, unknown[]>[number]
+export type TaxRate = Extract<SettingItem, { permille: number }>
+export type StationCountry = Extract<SettingItem, { stations: string[] }>
+export type BorderCrossing = Extract<SettingItem, { between: string[] }>
 
 export const settingsApi = {
   get: (signal?: AbortSignal) => get('/admin/catalog/settings', { signal }),

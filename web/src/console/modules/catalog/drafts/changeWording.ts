@@ -28,7 +28,7 @@ const valueGroups: Record<string, string[]> = {
 
 const amounts = ['amount', 'source_amount', 'minimum', 'difference_minimum', 'rounding_step', 'step', 'minor_per_1000_km']
 const leadTimes = ['at_least', 'last_moment', 'destination_at_least', 'stain_at_least']
-const stations = ['from', 'to', 'station', 'stations', 'ends', 'boards_at', 'part', 'place']
+const stations = ['from', 'to', 'station', 'stations', 'ends', 'boards_at', 'part', 'place', 'between']
 
 // `settings` describes the fields of the selling settings.
 export function useChangeWording() {
