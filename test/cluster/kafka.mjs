@@ -1,37 +1,14 @@
 // A real single-node Kafka broker on loopback, for drills and `./dev cluster`. It needs Java and Maven.
 import { execFile, spawn as spawnProcess } from 'node:child_process'
-import { createHash, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { installJars, jvmOptions } from '../drill/maven.mjs'
 
 const execute = promisify(execFile)
-const pom = fileURLToPath(new URL('kafka-pom.xml', import.meta.url))
-const build = fileURLToPath(new URL('../../build', import.meta.url))
-// These brokers live for seconds and share the cores: a short start counts for more than throughput.
-const jvmOptions = ['-Xmx384m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData']
-
-// Fetches the broker's jars into build/ unless they are there, and returns their folder.
-export async function installKafka() {
-  const jars = join(build, `kafka-${createHash('sha256').update(readFileSync(pom)).digest('hex').slice(0, 12)}`)
-  if (existsSync(jars)) return jars
-  mkdirSync(dirname(jars), { recursive: true })
-  // The folder gets its name last, so an interrupted or concurrent run leaves nothing half complete.
-  const partial = mkdtempSync(`${jars}.partial-`)
-  try {
-    await execute('mvn', ['--batch-mode', '--quiet', '--strict-checksums', '--file', pom, `-Dmaven.repo.local=${join(partial, 'repository')}`,
-      'org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies', `-DoutputDirectory=${join(partial, 'jars')}`])
-    renameSync(join(partial, 'jars'), jars)
-  } catch (error) {
-    if (!existsSync(jars)) throw new Error(`Maven could not fetch Kafka: ${error.stdout ?? ''}${error.message}`, { cause: error })
-  } finally {
-    rmSync(partial, { recursive: true, force: true })
-  }
-  return jars
-}
 
 async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
@@ -61,7 +38,7 @@ export class Kafka {
   // Ready when it resolves. A later start has the same ports and data.
   async start() {
     // Java unpacks native libraries into its temporary folder, and a killed broker leaves them there.
-    const java = [...jvmOptions, `-Djava.io.tmpdir=${this.folder}`, '-cp', join(await installKafka(), '*')]
+    const java = [...jvmOptions, `-Djava.io.tmpdir=${this.folder}`, '-cp', join(await installJars('kafka', new URL('kafka-pom.xml', import.meta.url)), '*')]
     const [port, controllerPort] = await freePorts(2)
     this.port ||= port
     this.controllerPort ||= controllerPort

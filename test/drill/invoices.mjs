@@ -5,7 +5,7 @@ export const title = 'invoices: the right day and amounts, in XML that follows E
 
 const settings = (seller, permille = 70) => `[seller]\nname = "Rail GmbH"\n${seller}\n[[tax]]\nfrom = 2020-01-01\npermille = ${permille}\n`
 const complete = 'country = "DE"\ntax_number = "DE111111111"'
-const buyer = { name: 'Buyer SARL', tax_number: 'FR22222222222', country: 'FR' }
+const buyer = { name: 'Buyer SARL', tax_number: 'FR22222222222', country: 'FR', language: 'en' }
 
 const element = (xml, name) => xml.match(`<cac:${name}>.*?</cac:${name}>`)?.[0] ?? ''
 // The number and the scheme of a party's tax registration.
@@ -47,7 +47,7 @@ async function checkThreeDecimals(check, line) {
   check('BR-DEC, BR-CO-10: KWD lines have two decimals and add up', total === '3.52' && lines.join() === '1.17,1.18,1.17', xml)
   const totals = [ublValues(xml, 'TaxAmount')[0], ublValues(xml, 'TaxInclusiveAmount')[0]]
   check('BR-CO-15: net and tax add up to the total', totals.join() === '0.25,3.77', xml)
-  check('a note has the exact amounts', ublValues(xml, 'Note')[0]?.endsWith('KWD: net 3.519, tax 0.246, total 3.765') === true, xml)
+  check('a note has the exact amounts', ublValues(xml, 'Note').at(-1)?.endsWith('KWD: net 3.519, tax 0.246, total 3.765') === true, xml)
 }
 
 async function checkIncompleteSettings(check, line) {

@@ -72,14 +72,6 @@ void draw_amount(page_pen& p, double right, double y, std::string_view amount, b
   p.text(right - block.width, y, block);
 }
 
-// The notice that a page belongs to a test, above and below everything else.
-void draw_test_notice(page_pen& p, language in) {
-  auto const notice =
-      p.fit(invoice_text("invoice.test", in), {.size = 11, .bold = true}, {kRight - kLeft, 20});
-  p.text(kLeft, 22, notice);
-  p.text(kLeft, kPageHeight - 34, notice);
-}
-
 double draw_head(page_pen& p, paper_invoice const& i, int page) {
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
   p.text(kLeft, 44,
@@ -89,7 +81,9 @@ double draw_head(page_pen& p, paper_invoice const& i, int page) {
   auto const day = parse_service_day(i.date);
   p.text_before(kRight, 64, day ? numeric_date(*day, i.in) : i.date, {.size = 10});
   if (i.is_test) {
-    draw_test_notice(p, i.in);
+    p.text(kLeft, 24,
+           p.fit(invoice_text("invoice.test", i.in), {.size = 11, .bold = true},
+                 {kRight - kLeft, 20}));
   }
   if (i.period) {
     p.text(kLeft, 76,
