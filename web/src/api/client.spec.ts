@@ -216,8 +216,8 @@ describe('a stalled connection', () => {
   })
 
   it('gives jobs and documents longer, but not the driver', () => {
-    const paths = ['/admin/driver/departures', '/orders/a/tickets.pdf', '/admin/orders', '/admin/catalog/drafts/d/activation', '/admin/order-export']
-    expect(paths.map(silenceFor)).toEqual([silenceMs.usual, silenceMs.slow, silenceMs.slow, silenceMs.job, silenceMs.job])
+    const paths = ['/admin/driver/departures', '/orders/a/tickets.pdf', '/admin/orders', '/admin/catalog/drafts/d/activation', '/admin/order-export', '/admin/accounting/months/2027-01/export.zip']
+    expect(paths.map(silenceFor)).toEqual([silenceMs.usual, silenceMs.slow, silenceMs.slow, silenceMs.job, silenceMs.job, silenceMs.job])
   })
 
   it('connects again to a public stream that falls silent, until it is refused', async () => {

@@ -15,7 +15,7 @@ export const silenceMs = {
 
 export function silenceFor(path: string): number {
   if (path === '/sessions/refresh') return silenceMs.renewal
-  if (/^\/admin\/(catalog|report|backups|jobs|[a-z]+-export|departures\/.*\/(copy|shift))/.test(path)) return silenceMs.job
+  if (/^\/admin\/(accounting\/months\/|catalog|imports|report|backups|jobs|[a-z]+-export|departures\/.*\/(copy|shift))/.test(path)) return silenceMs.job
   return /^\/(admin\/(?!driver|counter)|me\/data)|\.pdf$/.test(path) ? silenceMs.slow : silenceMs.usual
 }
 

@@ -78,6 +78,9 @@ export const weekdayText = (day: string): string => shortDates[tag()]?.weekdays[
 
 export const monthText = (day: string): string => shortDates[tag()]?.months[utc(day).getUTCMonth()] ?? formatDay(day, { month: 'short' })
 
+// Of a month such as 2027-01.
+export const yearMonthText = (month: string): string => formatDay(`${month}-01`, { year: 'numeric', month: 'long' })
+
 export function dayText(day: string, width: 'short' | 'long' = 'short'): string {
   if (width === 'long') return formatDay(day, { year: 'numeric', month: 'long', day: 'numeric', weekday: 'short' })
   return shortDates[tag()]?.day(utc(day).getUTCDate(), monthText(day)) ?? formatDay(day, { month: 'short', day: 'numeric' })
