@@ -28,17 +28,18 @@ const list = useList({
 type Book = ClosedDay['books'][number]
 
 // The ledger counts credits as positive. Here every account is positive on its usual side.
-const sides = ['received', 'onAccount', 'earned', 'owed', 'spent'] as const
+const sides = ['received', 'onAccount', 'sold', 'owed', 'spent', 'imported'] as const
 const sideByAccount: Partial<Record<Book['account'], (typeof sides)[number]>> = {
-  agency_funds: 'onAccount', revenue: 'earned', fees: 'earned', balances: 'owed', customer_funds: 'owed', payouts: 'owed', vouchers: 'owed', goodwill: 'spent', reversals: 'spent',
+  agency_funds: 'onAccount', revenue: 'sold', fees: 'sold', balances: 'owed', customer_funds: 'owed', payouts: 'owed', vouchers: 'owed', goodwill: 'spent', reversals: 'spent',
+  opening_balances: 'imported',
 }
 const sideOf = ({ account }: Book) => sideByAccount[account] ?? 'received'
 const bySide = (books: Book[]) => sides.flatMap((side) => books.filter((book) => sideOf(book) === side))
-const amountText = (book: Book, value: Book['balance']) => money(['received', 'onAccount', 'spent'].includes(sideOf(book)) ? { ...value, amount: 0 - value.amount } : value)
+const amountText = (book: Book, value: Book['balance']) => money(['received', 'onAccount', 'spent', 'imported'].includes(sideOf(book)) ? { ...value, amount: 0 - value.amount } : value)
 
 const columns = computed<Column<Book>[]>(() => [
   { id: 'account', header: t('c.finance.accounting.account'), text: ({ account }) => t(`c.finance.accounting.accounts.${account}`) },
-  { id: 'side', header: t('c.finance.accounting.side'), text: (book) => t(`c.finance.accounting.sides.${sideOf(book)}`) },
+  { id: 'side', header: t('c.finance.accounting.side') },
   { id: 'change', header: t('c.finance.accounting.change'), text: (book) => amountText(book, book.change), numeric: true },
   { id: 'balance', header: t('c.finance.accounting.balance'), text: (book) => amountText(book, book.balance), numeric: true },
 ])
@@ -59,11 +60,14 @@ const { run: exportCsv, pending: exporting, problem: exportProblem } = useAsyncA
     <template v-if="access.may('getClosedDaysCsv')" #actions>
       <UiButton :pending="exporting" @click="exportCsv()">{{ t('c.finance.accounting.export') }}</UiButton>
     </template>
+    <p v-if="access.may('listAccountingMonths')"><RouterLink to="/month-end" class="link">{{ t('c.finance.accounting.monthEnd') }}</RouterLink></p>
     <UiProblem :problem="exportProblem" />
     <template v-if="list.rows?.length && !list.problem">
       <div class="grid items-start gap-4 xl:grid-cols-2">
         <PageSection v-for="{ day, books } in list.rows" :key="day" :heading="dayText(day, 'long')" flush>
-          <DataTable :label="dayText(day, 'long')" :columns="columns" :rows="bySide(books)" />
+          <DataTable :label="dayText(day, 'long')" :columns="columns" :rows="bySide(books)">
+            <template #side="{ row }"><span class="whitespace-nowrap">{{ t(`c.finance.accounting.sides.${sideOf(row)}`) }}</span></template>
+          </DataTable>
         </PageSection>
       </div>
       <ListPager :list="list" :label="t('c.finance.accounting.title')" />

@@ -119,7 +119,15 @@ it('shows closed days, and exports all pages with one header', async () => {
   })
   vi.spyOn(financeApi, 'closedDaysCsv').mockResolvedValueOnce({ text: 'day\n2\n', next: '2' }).mockResolvedValueOnce({ text: 'day\n1\n', next: undefined })
   const { rows, press } = await mountPage(AccountingPage)
-  expect(rows()).toEqual(['Cash | Received | ¥0 | ¥1,000', 'Charged to agencies and resellers, before commission | On account | ¥6 | ¥106', 'Ticket revenue | Earned | ¥553 | ¥1,106'])
+  expect(rows()).toEqual(['Cash | Received | ¥0 | ¥1,000', 'Charged to agencies, resellers and billing accounts, before commission | On account | ¥6 | ¥106', 'Tickets and passes, with tax | Sold | ¥553 | ¥1,106'])
   await press('Export CSV')
   expect(vi.mocked(saveFile).mock.lastCall?.[0].size).toBe('day\n2\n1\n'.length)
+})
+
+it('does not show opening balances as received, and links to earned revenue', async () => {
+  await signInWith('getClosedDays', 'listAccountingMonths')
+  vi.spyOn(financeApi, 'closedDays').mockResolvedValue({ next_cursor: null, days: [{ day: '2026-12-16', books: [{ account: 'opening_balances', change: yuan(-80), balance: yuan(-80) }] }] })
+  const { view, rows } = await mountPage(AccountingPage)
+  expect(rows()).toEqual(['Opening balances | Imported | ¥80 | ¥80'])
+  expect(view.get('a[href="/month-end"]').text()).toBe('See earned revenue and tax by month')
 })
