@@ -171,7 +171,8 @@ operations:
   getTaxReport:
     route: GET /api/v1/admin/reports/tax
     summary: Report the tax contained in income
-    description: "`totals` has income, net and tax, by the rates of the invoice terms. A row is one rate in one period. Each request is written
+    description: "`totals` has income, net and tax, as recorded with the sales. Test sales count only if `method` names the sandbox. A row is one
+      country's rate in one period. Each request is written
       to the audit log."
     permission: {zh: 查看税额报表, en: See the tax report, roles: [finance, auditor]}
     audit: status_only
@@ -366,7 +367,7 @@ operations:
   getVouchersReport:
     route: GET /api/v1/admin/reports/vouchers
     summary: Report the movements and the outstanding balance of vouchers
-    description: "`totals` has gift_cards, goodwill, credited, returned, redeemed, voided and outstanding. Each request is written to the audit log."
+    description: "`totals` has gift_cards, goodwill, credited, returned, redeemed, voided, outstanding and imported. Each request is written to the audit log."
     permission: {zh: 查看代金券报表, en: See the vouchers report, roles: [finance, auditor]}
     audit: status_only
     queryName: ReportQuery
@@ -579,6 +580,7 @@ schemas:
       units: {type: integer, description: "Units of a product that were sold, less those given back."}
       gift_cards: {$ref: Money, description: "Gift cards sold, less those refunded. Not revenue."}
       goodwill: {$ref: Money, description: Vouchers that staff issued.}
+      imported: {$ref: Money, description: Opening balances of vouchers.}
       credited: {$ref: Money, description: Refunds given as credit.}
       returned: {$ref: Money, description: What went back to the vouchers that had paid it.}
       redeemed: {$ref: Money, description: What vouchers paid.}
@@ -592,6 +594,7 @@ schemas:
       goodwill_given: {$ref: Money, description: "Vouchers that staff issued, fees that they gave back, and what they added to balances."}
       outstanding: {$ref: Money, description: "What all vouchers are worth at the end of `until`: the balance of the ledger account `vouchers`."}
       tax_permille: {type: integer, description: The tax rate in thousandths.}
+      tax_country: {type: string, minLength: 0, description: "The country whose tax it is, as an ISO 3166-1 code. Empty for sales that are not subject to tax."}
       net: {$ref: Money, description: Income without tax.}
       tax: {$ref: Money, description: The tax that income contains.}
       unmet: {type: integer, description: requested - served.}

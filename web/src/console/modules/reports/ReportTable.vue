@@ -17,7 +17,9 @@ const columns = computed<Column<Figures>[]>(() => {
   const { bars, line } = reportKinds[name]
   const onPhone: (Field | undefined)[] = [...bars, line, 'peak_permille', 'tax_permille', 'passengers', 'units', 'redeemed']
   return (report.columns as Field[])
-    .filter((field) => field !== 'until' && field !== 'departure_id')
+    .filter((field) => field !== 'until' && field !== 'departure_id' && field !== 'tax_country')
+    // The API has the country last, so that the older columns keep their places.
+    .flatMap((field): Field[] => (field === 'tax_permille' ? ['tax_country', field] : [field]))
     .map((field) => {
       const numeric = field.endsWith('_permille') || rawNumber(report.rows[0]?.[field]) !== undefined
       const isEndOfRun = report.columns.includes('departure_id') && (field === 'origin' || field === 'destination')
@@ -27,7 +29,7 @@ const columns = computed<Column<Figures>[]>(() => {
         text: (row) => figures.text(row, field),
         numeric,
         sortable: isSortable(report, field, numeric),
-        secondary: isEndOfRun || (numeric && !onPhone.includes(field) && (report.columns.length > 5 || field === 'refunded_tickets' || field === 'gift_cards')),
+        secondary: isEndOfRun || field === 'net' || (numeric && !onPhone.includes(field) && (report.columns.length > 5 || field === 'refunded_tickets' || field === 'gift_cards')),
       }
     })
 })

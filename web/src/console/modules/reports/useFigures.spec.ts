@@ -14,3 +14,14 @@ it('says that fees were given back, instead of showing negative ones', async () 
   })
   expect(view.text()).toBe('¥5; ¥5 given back')
 })
+
+it('names the country of a tax, and says when there is none', async () => {
+  await signInWith()
+  const { view } = await mountPage({
+    setup() {
+      const { text } = useFigures()
+      return () => ['AT', ''].map((tax_country) => text({ tax_country }, 'tax_country')).join('; ')
+    },
+  })
+  expect(view.text()).toBe('Austria; Not taxed')
+})

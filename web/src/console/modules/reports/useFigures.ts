@@ -1,5 +1,6 @@
 import { useI18n } from 'vue-i18n'
 import { locale } from '@/i18n'
+import { countryName } from '@/i18n/countries'
 import { dayText, money } from '@/i18n/format'
 import { useFormat } from '../../composables/useFormat'
 import type { Field, Figures, Report } from './reportKinds'
@@ -17,6 +18,7 @@ export function useFigures() {
 
   function text(row: Figures, field: Field): string {
     const value = row[field]
+    if (field === 'tax_country') return row.tax_country ? countryName(row.tax_country, locale.value) : t('c.reports.untaxed')
     if (value === null || value === undefined) return '–'
     if (typeof value === 'number') return field.endsWith('_permille') ? format.percent(value / 1000) : format.number(value)
     if (typeof value === 'string') return field === 'from' && row.until !== value ? `${value} – ${row.until}` : value
