@@ -21,8 +21,8 @@ export default async function ({ open, step, t, device, server }) {
     assert(paths.length >= 20, `only ${paths}`)
   })
 
-  // The gate must open without a network, and the vouchers' page has only forms, so they load nothing. Other stories cover their states.
-  for (const path of paths.filter((each) => !['/console/gate', '/console/vouchers'].includes(each))) {
+  // The gate must open without a network, and the other two have only forms, so they load nothing. Other stories cover their states.
+  for (const path of paths.filter((each) => !['/console/gate', '/console/vouchers', '/console/moving-in'].includes(each))) {
     await step(`${path} loads, fails, recovers and passes axe`, async () => {
       await followSidebar(staff, path === '/console/jobs' ? '/console/audit-log' : '/console/jobs')
       await staff.loaded()
@@ -43,6 +43,23 @@ export default async function ({ open, step, t, device, server }) {
       await staff.inspect(path.slice('/console/'.length).replaceAll('/', '-') || 'dashboard')
     })
   }
+
+  await step('/console/moving-in passes axe', async () => {
+    await followSidebar(staff, '/console/moving-in')
+    await visible(field(t('c.movingIn.kind')))
+    await staff.inspect('moving-in')
+  })
+
+  await step('the pages behind Month-end pass axe', async () => {
+    await followSidebar(staff, '/console/month-end')
+    await page.locator('main tbody').getByRole('link').first().click()
+    await visible(button(t('c.monthEnd.downloadDraft')))
+    await staff.inspect('month')
+    await page.goBack()
+    await page.getByRole('link', { name: t('c.monthEnd.chart.title') }).click()
+    await visible(button(t('c.ui.save')))
+    await staff.inspect('chart-of-accounts')
+  })
 
   await step('a customer gets no page, and the shop loads nothing of the console', async () => {
     const customer = await open({ username: 'demo' })
