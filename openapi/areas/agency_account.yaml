@@ -359,7 +359,7 @@ schemas:
     properties: &contact
       name: {type: string, description: Up to 64 characters., x-max-bytes: 512, x-empty: allowed}
       company: {type: string, description: Up to 64 characters., x-max-bytes: 512, x-empty: allowed}
-      phone: {type: string, description: "With its country code, unless it is a mobile number of mainland China.", x-max-bytes: 160, x-empty: allowed}
+      phone: {type: string, description: "With its country code, unless it is of the operator's country (in China, a mobile number).", x-max-bytes: 160, x-empty: allowed}
 
   AgencyBranches:
     type: object

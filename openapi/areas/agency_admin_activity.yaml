@@ -293,7 +293,7 @@ operations:
         in: query
         required: false
         description: Language of the file.
-        schema: {type: string, enum: [zh, en], default: zh}
+        schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}
       - name: from
         in: query
         required: false

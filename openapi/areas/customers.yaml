@@ -183,7 +183,7 @@ operations:
         in: query
         required: false
         description: The language of the headings.
-        schema: {type: string, enum: [zh, en], default: zh}
+        schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}
     responses:
       200:
         description: The spreadsheet.

@@ -127,7 +127,7 @@ operations:
         in: query
         required: false
         description: The language of the file.
-        schema: {type: string, enum: [zh, en], default: zh}
+        schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}
       - name: names
         in: query
         required: false

@@ -712,6 +712,7 @@ schemas:
       currency: {type: string}
       zone: {type: string}
       url: {type: [string, "null"]}
+      country: {type: [string, "null"], description: "ISO 3166-1. Without it, that of the seller or else of the time zone."}
       preset:
         type: string
         description: What a new installation starts with. It is ignored once there is a timetable. The default is `china-railway` for

@@ -134,7 +134,7 @@ schemas:
     properties:
       phone:
         type: string
-        description: With the country code, unless it is a mobile number of mainland China. Separators and full-width digits do not matter.
+        description: With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter.
         minLength: 1
         maxLength: 40
         examples: [+86 138 0013 8000]

@@ -35,7 +35,7 @@ operations:
       - *name
       - &month {name: month, in: query, required: false, description: "Such as `2026-12`; by default this month.", schema: {type: string}}
       - &format {name: format, in: query, required: false, description: For a file., schema: {type: string, enum: [csv, xlsx, pdf]}}
-      - &lang {name: lang, in: query, required: false, description: Language of the file., schema: {type: string, enum: [zh, en], default: zh}}
+      - &lang {name: lang, in: query, required: false, description: Language of the file., schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}}
     responses: &statement
       200:
         description: The statement. That of a month that is over never changes.

@@ -939,6 +939,7 @@ schemas:
       guest_checkout: {type: boolean, description: People can buy without an account.}
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
+      country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it.", examples: [CN]}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
       replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}

@@ -71,7 +71,7 @@ inline constexpr auto kGeneralSettings = std::to_array<general_setting>({
     {"seller-country",
      kInvoiceGroup,
      "country",
-     {"Seller's country", "销售方国家或地区"},
+     {"Country", "国家或地区"},
      {"Where the seller is registered.", "销售方的注册地。"}},
     {"seller-iban",
      kInvoiceGroup,

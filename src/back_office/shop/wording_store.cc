@@ -30,12 +30,10 @@ std::int64_t wording_revision(sql::connection& db) {
 
 void load_wording(sql::connection& db) {
   auto wording = operator_wording{};
-  auto chosen = std::vector<language>{};
   for (auto rows = db.prepare("SELECT code FROM shop_languages ORDER BY sort_order");
        rows.step();) {
-    if (auto const known = parse_language(rows.text(0))) chosen.push_back(*known);
+    if (auto const known = parse_language(rows.text(0))) wording.languages.push_back(*known);
   }
-  if (!chosen.empty()) wording.languages = std::move(chosen);
   for (auto rows = db.prepare("SELECT language, name, text FROM rewordings"); rows.step();) {
     auto code = std::string{};
     auto key = std::string{};

@@ -33,6 +33,9 @@ namespace {
 std::string network_text(timetable const& schedule) {
   auto out = fmt::format("name = {}\ncurrency = {}\nzone = {}\n", toml_string(schedule.name),
                          toml_string(schedule.money.text()), toml_string(schedule.operator_zone));
+  if (!schedule.operator_country.empty()) {
+    out += fmt::format("country = {}\n", toml_string(schedule.operator_country));
+  }
   if (!schedule.operator_url.empty()) {
     out += fmt::format("url = {}\n", toml_string(schedule.operator_url));
   }

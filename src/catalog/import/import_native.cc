@@ -12,6 +12,7 @@
 #include "catalog/import/native_transfers.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/ascii.h"
+#include "platform/text/country_code.h"
 #include "platform/text/nearest_name.h"
 
 namespace chepiao {
@@ -32,6 +33,7 @@ struct network {
   currency money;
   std::string zone;
   std::string url;
+  std::string country;
 };
 
 network read_network(std::filesystem::path const& file, import_report& report) {
@@ -39,7 +41,8 @@ network read_network(std::filesystem::path const& file, import_report& report) {
   source.dialect = {};
   auto const table = source.load(file);
   auto const whole = toml_reader{source, table};
-  constexpr auto kKeys = std::to_array<std::string_view>({"name", "currency", "zone", "url"});
+  constexpr auto kKeys =
+      std::to_array<std::string_view>({"name", "currency", "zone", "url", "country"});
   for (auto const& [key, value] : table) {
     if (std::ranges::find(kKeys, key.str()) != kKeys.end()) {
       continue;
@@ -62,6 +65,10 @@ network read_network(std::filesystem::path const& file, import_report& report) {
     whole.fail("currency is an ISO 4217 code like \"CNY\"");
   }
   std::ranges::copy(code, out.money.code.begin());
+  if (table.contains("country")) {
+    out.country = parse_country(table["country"].value_or(std::string{})).value_or("");
+    if (out.country.empty()) whole.fail("country is an ISO 3166-1 code like \"DE\"");
+  }
   return out;
 }
 
@@ -90,6 +97,9 @@ imported import_native(std::filesystem::path const& folder,
   builder.set_url(about.url.empty() && options.keeps_setup() ? previous->operator_url : about.url);
   if (options.keeps_setup()) {
     builder.keep_setup();
+  }
+  if (!about.country.empty()) {
+    builder.set_country(about.country);
   }
   builder.set_money(about.money);
   builder.set_operator_zone(about.zone);

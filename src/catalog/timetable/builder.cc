@@ -72,6 +72,7 @@ timetable_builder::timetable_builder(timetable const* previous,
 void timetable_builder::keep_setup() {
   CHECK(previous_ != nullptr);
   keeps_setup_ = true;
+  made_.operator_country = previous_->operator_country;
 }
 
 void timetable_builder::add_route(route_info route) {
@@ -85,6 +86,10 @@ void timetable_builder::set_name(std::string name) {
 
 void timetable_builder::set_url(std::string url) {
   made_.operator_url = std::move(url);
+}
+
+void timetable_builder::set_country(std::string country) {
+  made_.operator_country = std::move(country);
 }
 
 void timetable_builder::set_money(currency money) {

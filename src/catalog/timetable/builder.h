@@ -75,11 +75,13 @@ class timetable_builder {
   timetable_builder(timetable const* previous, formation_catalog, merge_rule);
 
   // Where the source is silent or assumes something, what the previous timetable says stays: the
-  // details of stations, and the formations, kinds and distances of services. Call it first.
+  // operator's country, the details of stations, and the formations, kinds and distances of
+  // services. Call it first.
   void keep_setup();
 
   void set_name(std::string);
   void set_url(std::string);
+  void set_country(std::string);
   void set_money(currency);
   void set_operator_zone(std::string const&);  // throws unusable_feed "unknown_zone"
   // The index of a time zone. Throws unusable_feed "unknown_zone".

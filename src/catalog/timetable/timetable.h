@@ -218,6 +218,7 @@ struct timetable {
   std::map<std::string, route_info, std::less<>> routes{};  // by id; a service's may be missing
   std::map<std::string, carrier_info, std::less<>> carriers{};  // by lasting id
   std::map<service_id, source_service> edited_services{};
+  std::string operator_country{};  // ISO 3166-1; empty unless the operator has chosen one
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn
   station const* find(station_id) const;

@@ -248,6 +248,7 @@ timetable decode_timetable(std::span<std::byte const> bytes) {
   auto out = timetable{};
   out.name = message.name();
   out.operator_url = message.operator_url();
+  out.operator_country = message.operator_country();
   std::ranges::copy(message.currency(), out.money.code.begin());
   out.operator_zone = message.operator_zone();
   out.zones.assign(message.zones().begin(), message.zones().end());

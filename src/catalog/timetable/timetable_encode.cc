@@ -196,6 +196,7 @@ std::vector<std::byte> encode_timetable(timetable const& t, std::size_t in_front
   auto message = schedule::v1::Timetable{};
   message.set_name(t.name);
   message.set_operator_url(t.operator_url);
+  message.set_operator_country(t.operator_country);
   message.set_currency(std::string{t.money.text()});
   message.set_operator_zone(t.operator_zone);
   for (auto const& zone : t.zones) {

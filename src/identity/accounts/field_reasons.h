@@ -111,6 +111,10 @@ inline constexpr auto phone_country_missing =
     invalid("请填写 11 位中国大陆手机号；其他号码请加国家代码，如 +86 10 或 +44",
             "Start with the country code, such as +44, unless it is an 11-digit mainland China "
             "mobile number");
+inline constexpr auto phone_not_local =
+    invalid("请连同区号一起填写；国外号码请加国家代码，如 +44",
+            "Enter the whole number with its area code. Start a foreign number with its country "
+            "code, such as +44");
 inline constexpr auto phone_country_unknown =
     invalid("没有这个国家代码，请核对 + 之后的数字",
             "This country code does not exist. Check the digits after the +");

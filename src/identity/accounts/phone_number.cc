@@ -7,6 +7,7 @@
 
 #include "identity/accounts/field_reasons.h"
 #include "platform/text/ascii.h"
+#include "platform/text/country_code.h"
 #include "platform/text/typed_text.h"
 
 namespace chepiao {
@@ -45,6 +46,20 @@ bool can_exist(PhoneNumberUtil const& numbers, PhoneNumber number, std::size_t d
   return false;
 }
 
+// Where numbers are written with a trunk prefix, a landline's digits without it may lack the area
+// code, and would be read as somebody else's number.
+bool is_whole_local_number(PhoneNumberUtil const& numbers,
+                           PhoneNumber const& number,
+                           std::string_view typed) {
+  auto written = std::string{};
+  numbers.Format(number, PhoneNumberUtil::NATIONAL, &written);
+  numbers.NormalizeDigitsOnly(&written);
+  auto significant = std::string{};
+  numbers.GetNationalSignificantNumber(number, &significant);
+  auto const lacks_trunk = written != significant && typed == significant;
+  return !lacks_trunk || numbers.GetNumberType(number) == PhoneNumberUtil::MOBILE;
+}
+
 std::string without_separators(std::string_view typed) {
   auto text = compact_number(typed);
   std::erase_if(text, [](char c) { return std::string_view{"./()"}.contains(c); });
@@ -56,7 +71,7 @@ std::string without_separators(std::string_view typed) {
 
 }  // namespace
 
-result<std::string> normal_phone(std::string_view typed) {
+result<std::string> normal_phone(std::string_view typed, std::string_view country) {
   auto const wrong = [](refusal_row const& reason) { return refuse_field(reason, "phone"); };
   auto text = without_separators(typed);
   auto const has_plus = text.starts_with('+');
@@ -65,14 +80,20 @@ result<std::string> normal_phone(std::string_view typed) {
     return wrong(field_reason::phone_characters);
   }
   if (text.size() > kTypedDigitsMax + 1) return wrong(field_reason::phone_too_long);
-  if (!has_plus) {
+  auto const is_local = !has_plus && country != kChina;
+  if (!has_plus && !is_local) {
     auto const national = text.substr(text.starts_with("86") ? 2 : 0);
     if (!is_chinese_mobile(national)) return wrong(field_reason::phone_country_missing);
     text = "+86" + national;
   }
   auto const& numbers = *PhoneNumberUtil::GetInstance();
   auto number = PhoneNumber{};
-  auto const parsed = numbers.Parse(text, "ZZ", &number);  // ZZ: no default region
+  auto const region = std::string{is_local ? country : "ZZ"};  // ZZ: no default region
+  auto const parsed = numbers.Parse(text, region, &number);
+  if (is_local && (parsed != PhoneNumberUtil::NO_PARSING_ERROR ||
+                   !is_whole_local_number(numbers, number, text))) {
+    return wrong(field_reason::phone_not_local);
+  }
   if (parsed == PhoneNumberUtil::INVALID_COUNTRY_CODE_ERROR) {
     return wrong(field_reason::phone_country_unknown);
   }

@@ -5,15 +5,16 @@
 #include <vector>
 
 #include "platform/base/result.h"
+#include "platform/i18n/operator_country.h"
 
 namespace chepiao {
 
 // A phone number in the form that is compared and stored: E.164, "+8613800138000". Separators and
 // the width of digits do not matter, 00 stands for +, and a trunk prefix as in "+44 (0)20" is
-// dropped. Only a mobile number of mainland China may come without its country code, since any
-// other could belong to several countries. Refuses, naming `phone` and the reason, a number that
-// cannot exist.
-result<std::string> normal_phone(std::string_view typed);
+// dropped. A number without a country code is read as it is dialled in `country`; in China, only a
+// mobile number may come so. Refuses, naming `phone` and the reason, a number that cannot exist.
+result<std::string> normal_phone(std::string_view typed,
+                                 std::string_view country = operator_country());
 
 // Every E.164 number that the text may stand for in a search. A number without a country code may
 // be of any country. Empty for text that is no phone number.

@@ -13,6 +13,7 @@
 #include "planning/catalog_drafts/field_reader.h"
 #include "platform/base/currency_digits.h"
 #include "platform/text/ascii.h"
+#include "platform/text/country_code.h"
 #include "platform/text/text_fold.h"
 
 // The network, its stations, and the tables about stations.
@@ -26,16 +27,18 @@ class network_document final : public collection {
 
   entity_value read(base_catalog const& base, entity_key const&) const override {
     auto const& t = base.schedule();
-    return boost::json::object{{"name", t.name},
-                               {"currency", t.money.text()},
-                               {"zone", t.operator_zone},
-                               {"url", text_or_null(t.operator_url)}};
+    auto out = boost::json::object{{"name", t.name},
+                                   {"currency", t.money.text()},
+                                   {"zone", t.operator_zone},
+                                   {"url", text_or_null(t.operator_url)}};
+    if (!t.operator_country.empty()) out["country"] = t.operator_country;
+    return out;
   }
 
   draft_result<boost::json::object> check(draft_view const& view,
                                           entity_key const&,
                                           field_reader const& in) const override {
-    TRY(in.only({"name", "currency", "zone", "url", "preset"}));
+    TRY(in.only({"name", "currency", "zone", "url", "country", "preset"}));
     auto const name = TRY(in.required_text("name"));
     auto const code = upper_case(plain_code(TRY(in.required_text("currency"))));
     auto money = currency{};
@@ -56,6 +59,14 @@ class network_document final : public collection {
                                    {"currency", code},
                                    {"zone", TRY(in.zone("zone"))},
                                    {"url", text_or_null(url)}};
+    if (auto const typed = plain_code(TRY(in.text("country"))); !typed.empty()) {
+      auto const country = parse_country(typed);
+      if (!country) {
+        return in.fail("country", "must be an ISO 3166-1 code such as DE",
+                       "应为 ISO 3166-1 国家或地区代码，如 CN");
+      }
+      out["country"] = *country;
+    }
     // draft_view applies it, since the other edits are made on top of it.
     if (auto const preset = TRY(in.text("preset")); find_preset(preset) != nullptr) {
       out["preset"] = preset;
@@ -76,6 +87,7 @@ class network_document final : public collection {
     t.operator_zone = zone;
     t.name = text_in(value, "name");
     t.operator_url = text_in(value, "url");
+    t.operator_country = text_in(value, "country");
     std::ranges::copy(text_in(value, "currency"), t.money.code.begin());
     return {};
   }

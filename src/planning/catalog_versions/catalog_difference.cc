@@ -192,6 +192,7 @@ field_list network_difference(timetable const& a, timetable const& b) {
   };
   return differing({{"name", a.name == b.name},
                     {"url", a.operator_url == b.operator_url},
+                    {"country", a.operator_country == b.operator_country},
                     {"currency", a.money == b.money},
                     {"zone", a.operator_zone == b.operator_zone},
                     {"classes", same_by(a.place_classes, b.place_classes, class_of)},

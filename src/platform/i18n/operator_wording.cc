@@ -2,7 +2,7 @@
 
 #include <mutex>
 
-#include "platform/base/check.h"
+#include "platform/i18n/operator_country.h"
 
 namespace chepiao {
 namespace {
@@ -26,15 +26,25 @@ std::shared_ptr<operator_wording const> current_wording() {
 }
 
 void use_wording(operator_wording wording) {
-  CHECK(!wording.languages.empty());
   auto next = std::make_shared<operator_wording const>(std::move(wording));
   auto& slot = wording_in_force();
   auto const lock = std::lock_guard{slot.mutex};
   slot.value.swap(next);
 }
 
+std::vector<language> offered_languages() {
+  auto const wording = current_wording();
+  return wording->languages.empty() ? languages_of_operator_country() : wording->languages;
+}
+
 language default_language() {
-  return current_wording()->languages.front();
+  return offered_languages().front();
+}
+
+language default_staff_language() {
+  auto const uses_chinese =
+      languages_of_operator_country().front() == language::zh || default_language() == language::zh;
+  return uses_chinese ? language::zh : language::en;
 }
 
 std::optional<placeholder_problem> check_placeholders(std::string_view key,

@@ -14,7 +14,7 @@ namespace chepiao {
 
 // The languages that the operator offers, and its own versions of built-in texts.
 struct operator_wording {
-  std::vector<language> languages = {language::zh, language::en};  // the first is the default
+  std::vector<language> languages = {};  // empty: those of the operator's country
   std::array<text_map, kLanguages.size()> reworded = {};
 
   text_map& texts(language in) { return reworded.at(std::to_underlying(in)); }
@@ -24,7 +24,11 @@ struct operator_wording {
 // The wording in force. It belongs to the process, which serves one operator. Any thread.
 std::shared_ptr<operator_wording const> current_wording();
 void use_wording(operator_wording);
+// Never empty. The first is the default.
+std::vector<language> offered_languages();
 language default_language();
+// The default of what exists only in Chinese and English, such as files for staff.
+language default_staff_language();
 
 struct placeholder_problem {
   std::string name;

@@ -23,6 +23,7 @@
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
 #include "server/v1/endpoints.h"
+#include "server/wiring/country_in_force.h"
 #include "server/wiring/route_generations.h"
 
 namespace chepiao::app {
@@ -78,6 +79,7 @@ struct follower::impl {
   system_rng random;
   server_overrides const no_overrides{};
   live_catalog catalog;
+  country_in_force const country{catalog};
   server_config const config;
   module_environment const env{config, no_overrides, catalog, files, time, random};
   cluster::membership const& member;

@@ -176,7 +176,7 @@ result<http::response> export_customers(request_context const& c,
                                         contract::ExportCustomersQuery const& given) {
   auto query = customer_filters(c.schedule, given);
   query.limit = kCustomerExportBatch;
-  auto table = empty_customer_table(given.lang == "en");
+  auto table = empty_customer_table(language_from_code<language>(given.lang) != language::zh);
   table.utc_offset = c.schedule.operator_offset(c.time.now());
   auto batch = std::vector<customer>{};
   auto next = std::size_t{0};

@@ -59,10 +59,10 @@ inline result<std::optional<std::int64_t>> number_parameter(
   return parsed_if(text, parse, field);
 }
 
-// For a code that the contract has checked. An absent one means Chinese.
+// For a code that the contract has checked. An absent one means the default for staff.
 template <typename Language>
 Language language_from_code(std::optional<contract::text> const& code) {
-  return parse_language(code.value_or("")).value_or(language::zh);
+  return parse_language(code.value_or("")).value_or(default_staff_language());
 }
 
 // The same for a passenger, for whom an absent one means the operator's default.

@@ -147,9 +147,10 @@ result<contract::Settings> get_settings(public_context const& c) {
       .sends_email = connected.has_mail,
       .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
+  out.country = c.catalog.country;
   out.rehearsal = facts.rehearsal;
   out.replaced = facts.is_replaced.get();
-  out.languages = contract::list_of(current_wording()->languages, language_code);
+  out.languages = contract::list_of(offered_languages(), language_code);
   auto& minimums = out.payment_minimums.emplace();
   for (auto const method : c.offered_payments.methods(c.schedule.money)) {
     auto const least = payment::payment_minimum(method, c.schedule.money);

@@ -24,6 +24,7 @@
 #include "server/wiring/catalog_module.h"
 #include "server/wiring/clock_check.h"
 #include "server/wiring/compensation_module.h"
+#include "server/wiring/country_in_force.h"
 #include "server/wiring/drafts_module.h"
 #include "server/wiring/erasure_module.h"
 #include "server/wiring/events_module.h"
@@ -84,6 +85,7 @@ class server {
 
  public:
   live_catalog catalog;
+  country_in_force const country{catalog};
   server_config const config;
   module_environment const env;
   // Outlives the modules: a reply that one of them still holds is counted when it ends.

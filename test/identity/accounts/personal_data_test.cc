@@ -51,6 +51,18 @@ TEST(phone, has_one_form_however_it_is_typed) {
   EXPECT_EQ(normal_phone("+229 01 97 12 34 56"), "+2290197123456");  // lengthened in 2024
 }
 
+TEST(phone, is_read_as_dialled_in_the_operators_country) {
+  EXPECT_EQ(normal_phone("0160 987 65 43", "DE"), "+491609876543");
+  EXPECT_EQ(normal_phone("(0941) 507-0", "DE"), "+499415070");
+  EXPECT_EQ(normal_phone("15123456789", "DE"), "+4915123456789");
+  EXPECT_EQ(normal_phone("+86 138 0013 8000", "DE"), "+8613800138000");
+  EXPECT_EQ(normal_phone("06 6988 1234", "IT"), "+390669881234");
+  EXPECT_EQ(normal_phone("(202) 555-0143", "US"), "+12025550143");
+  for (auto const* const typed : {"", "8512345"}) {
+    EXPECT_EQ(normal_phone(typed, "DE"), refuse_field(field_reason::phone_not_local, "phone"));
+  }
+}
+
 TEST(phone, is_refused_with_the_reason) {
   using namespace field_reason;
   auto const expect = [](refusal_row const& reason, std::vector<std::string> const& numbers) {

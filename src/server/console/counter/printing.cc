@@ -152,7 +152,8 @@ result<http::response> print_tickets(request_context const& c,
 result<http::response> print_shift_report(request_context const& c,
                                           result<contract::PrintShiftReportQuery> const& input) {
   auto const view = with_totals(c, TRY(visible_shift_in(c)));
-  auto const options = print_options_of(TRY(input));
+  auto options = print_options_of(TRY(input));
+  options.language = language_from_code<language>(input->lang);
   if (!view.is_current) return refuse(refusal_code::cash_not_up_to_date);
   auto const is_chinese = options.language == paper_language::zh;
   auto report = shift_report_of(c, view, is_chinese);

@@ -23,6 +23,7 @@
 #include "server/console/orders/order_filters.h"
 #include "server/console/orders/order_payment_facts.h"
 #include "server/console/staff_access.h"
+#include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 
 // The order list as a spreadsheet, with a row for each order or each ticket.
@@ -36,7 +37,7 @@ class order_sheet {
  public:
   order_sheet(request_context const& c, contract::ExportOrdersQuery const& query)
       : c_{c},
-        is_english_{query.lang == "en"},
+        is_english_{language_from_code<language>(query.lang) != language::zh},
         has_tickets_{query.rows == "tickets"},
         has_names_{caller_may(c, "getPassengers")},
         has_emails_{caller_may(c, "getCustomer")} {}

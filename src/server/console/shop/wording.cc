@@ -101,7 +101,7 @@ draft_result<contract::OfferedLanguages> set_offered_languages(
 
 std::string offered_languages_snapshot(request_context const&) {
   return contract::to_json(
-      contract::OfferedLanguages{contract::list_of(current_wording()->languages, language_code)});
+      contract::OfferedLanguages{contract::list_of(offered_languages(), language_code)});
 }
 
 std::string passenger_text_snapshot(request_context const& c) {

@@ -1,15 +1,18 @@
 <script setup lang="ts">
 // The invoices and credit notes of a booking, and the form that requests an invoice.
-import { reactive } from 'vue'
+import { computed, reactive } from 'vue'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import { language } from '@/i18n'
+import { countryOptions } from '@/i18n/countries'
 import { dayText, money } from '@/i18n/format'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import UiSelect from '@/ui/UiSelect.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { saveFile } from './saveFile'
 
@@ -20,12 +23,13 @@ const emit = defineEmits<{ close: [] }>()
 
 const source = routes ?? api
 const formats = routes ? ['pdf'] : ['pdf', 'xml']
-const form = reactive({ name: '', address: '', taxNumber: '' })
+const form = reactive({ name: '', address: '', country: useSettingsStore().settings?.country ?? '', taxNumber: '' })
+const countries = computed(() => countryOptions(language.value, form.country))
 
 const { data: issued, problem, load } = useLoad(async () => {
   const answer = await source.invoices(bookingId)
   const last = answer.invoices.filter(({ kind }) => kind === 'invoice').at(-1)
-  if (last) Object.assign(form, { name: last.buyer, address: last.address ?? '', taxNumber: last.tax_number })
+  if (last) Object.assign(form, { name: last.buyer, address: last.address ?? '', country: last.country ?? form.country, taxNumber: last.tax_number })
   return answer
 })
 void load()
@@ -37,7 +41,8 @@ const download = useAsyncAction(async (orderId: string, number: string, format: 
 const request = useAsyncAction(async () => {
   const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
   const address = form.address.trim()
-  issued.value = await source.makeOutInvoice(bookingId, { name: form.name.trim(), language: language.value, ...(address && { address }), ...(taxNumber && { tax_number: taxNumber }) })
+  const { country } = form
+  issued.value = await source.makeOutInvoice(bookingId, { name: form.name.trim(), language: language.value, ...(address && { address }), ...(country && { country }), ...(taxNumber && { tax_number: taxNumber }) })
   const [first, second] = issued.value.invoices
   saveFile(await source.invoicesPdf(bookingId), second ? `${reference}-invoices.pdf` : `${first?.number}.pdf`)
   emit('close')
@@ -65,6 +70,7 @@ const request = useAsyncAction(async () => {
       <form v-if="issued.can_request" class="space-y-4" @submit.prevent="request.run()">
         <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" />
         <UiTextField v-model="form.address" :label="$t('invoice.address')" :hint="$t('invoice.taxNumberHint')" autocomplete="street-address" />
+        <UiSelect v-model="form.country" :label="$t('invoice.country')" :options="countries" />
         <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" />
         <slot />
         <p class="text-sm text-muted">{{ $t('invoice.text') }}</p>

@@ -102,7 +102,7 @@ export default {
     optional: '{label} (optional)',
     none: 'Not given',
     unconfirmed: '{email} (not confirmed)',
-    phoneHint: 'With the country code, such as +86 10 6512 3456',
+    phoneHint: 'A mobile number, or any number with its country code',
     emailHint: 'A new address gets notifications and recovers the password only after the user confirms it in their profile.',
     emailLocked: 'Only the user, in their profile, or an administrator with more rights can change this address.',
   },

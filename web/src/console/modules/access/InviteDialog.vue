@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { staffLanguages } from '@/console/i18n/staffLanguages'
 import { locale } from '@/i18n'
 import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
@@ -22,7 +23,7 @@ const zone = useSettingsStore().settings?.zone
 const everybodys = roles.find(({ name }) => name === 'customer')?.permissions ?? []
 const offered = roles.filter(({ name, permissions }) => name !== 'customer' && permissions.every((each) => access.may(each) || everybodys.includes(each)))
 const options = computed(() => offered.map((role) => ({ value: role.name, text: roleTitle(role) })))
-const languages = [{ value: 'zh', text: '中文' }, { value: 'en', text: 'English' }] as const
+const languages = staffLanguages()
 
 const form = useForm({ email: '', role: (offered.find(({ name }) => name === 'clerk') ?? offered[0])?.name ?? '', language: locale.value, until: '' }, {
   validate: ({ email }) => ({ email: !email.trim() && t('c.ui.required') }),

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useForm } from '@/console/composables/useForm'
+import { staffLanguages } from '@/console/i18n/staffLanguages'
 import CheckField from '@/console/ui/CheckField.vue'
 import { download } from '@/console/ui/download'
 import FormDialog from '@/console/ui/FormDialog.vue'
@@ -10,7 +11,7 @@ import UiSelect from '@/ui/UiSelect.vue'
 import type { BoardDeparture } from './api'
 
 const formats = ['pdf', 'xlsx', 'csv'].map((value) => ({ value, text: value.toUpperCase() }))
-const languages = [{ value: 'zh', text: '中文' }, { value: 'en', text: 'English' }]
+const languages = staffLanguages()
 
 const { departure } = defineProps<{ departure: BoardDeparture }>()
 const emit = defineEmits<{ close: [] }>()

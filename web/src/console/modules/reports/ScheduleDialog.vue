@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { newKey } from '@/api/key'
+import { staffLanguages } from '@/console/i18n/staffLanguages'
 import { locale } from '@/i18n'
 import { useAccessStore } from '@/stores/access'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -12,7 +13,7 @@ import { fileFormats, reportsApi, type NewSchedule, type Schedule } from './api'
 import { reportKinds, reportNames } from './reportKinds'
 
 const recipientsMax = 20
-const languages = [{ value: 'zh', text: '中文' }, { value: 'en', text: 'English' }] as const
+const languages = staffLanguages()
 
 const { schedule } = defineProps<{ schedule?: Schedule }>()
 const emit = defineEmits<{ saved: []; close: [] }>()

@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { locale } from '@/i18n'
+import { countryOptions } from '@/i18n/countries'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -12,7 +14,7 @@ import { useWorkingDraft } from '../catalog/workingDraft'
 import { currencyOptions } from './currencies'
 import { saveOperator, type DraftStep, type Operator } from './setupDraft'
 import StepCard from './StepCard.vue'
-import { zoneOptions } from './zones'
+import { countryOf, zoneOptions } from './zones'
 
 const emit = defineEmits<{ done: [next: DraftStep] }>()
 
@@ -26,9 +28,9 @@ const chosenPreset = ref<Operator['preset']>()
 const preset = computed((): Operator['preset'] => chosenPreset.value ?? (form.values.currency === 'CNY' ? 'china-railway' : 'coach'))
 
 const form = useForm(
-  { name: '', currency: localZone === 'Asia/Shanghai' ? 'CNY' : '', zone: localZone },
+  { name: '', currency: localZone === 'Asia/Shanghai' ? 'CNY' : '', zone: localZone, country: countryOf(localZone) ?? '' },
   {
-    validate: ({ name, currency }) => ({ name: !name.trim() && t('c.ui.required'), currency: !currency && t('c.ui.required') }),
+    validate: ({ name, currency, country }) => ({ name: !name.trim() && t('c.ui.required'), currency: !currency && t('c.ui.required'), country: !country && t('c.ui.required') }),
     async submit(values) {
       await saveOperator({ ...values, name: values.name.trim(), preset: preset.value })
       emit('done', (await draft.list('services', { limit: 1 })).total > 0 ? 'review' : 'timetable')
@@ -38,11 +40,17 @@ const form = useForm(
 
 const saved = useResource(async (signal) => {
   const network = await draft.get('network', undefined, signal)
-  if (network.edit !== null) form.reset({ name: network.name, currency: network.currency, zone: network.zone })
+  if (network.edit !== null) form.reset({ name: network.name, currency: network.currency, zone: network.zone, country: network.country ?? countryOf(network.zone) ?? '' })
   chosenPreset.value = network.preset
   return network
 })
 
+// The country follows the zone, unless somebody has chosen another.
+watch(() => form.values.zone, (zone, before) => {
+  if (!saved.pending && ['', countryOf(before)].includes(form.values.country)) form.values.country = countryOf(zone) ?? form.values.country
+}, { flush: 'sync' })
+
+const countries = computed(() => [{ value: '', text: t('c.setup.operator.choose') }, ...countryOptions(locale.value)])
 const currencies = computed(() => [{ value: '', text: t('c.setup.operator.choose') }, ...currencyOptions()])
 const zones = computed(() => zoneOptions(form.values.zone))
 </script>
@@ -55,6 +63,7 @@ const zones = computed(() => zoneOptions(form.values.zone))
           <FormField v-model="form.values.name" :label="$t('c.setup.operator.name')" :hint="$t('c.setup.operator.nameHint')" :error="form.errors.name" autocomplete="organization" class="sm:col-span-2" />
           <UiSelect v-model="form.values.currency" :label="$t('c.setup.operator.currency')" :hint="$t('c.setup.operator.currencyHint')" :error="form.errors.currency" :options="currencies" class="min-w-0" />
           <UiSelect v-model="form.values.zone" :label="$t('c.setup.operator.zone')" :hint="$t('c.setup.operator.zoneHint')" :error="form.errors.zone" :options="zones" class="min-w-0" />
+          <UiSelect v-model="form.values.country" :label="$t('c.setup.operator.country')" :hint="$t('c.setup.operator.countryHint')" :error="form.errors.country" :options="countries" class="min-w-0" />
         </div>
         <!-- An upload was read with the preset, which therefore stays. -->
         <fieldset :disabled="Boolean(draft.current?.feed)">

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { locale } from '@/i18n'
+import { countryName } from '@/i18n/countries'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -11,7 +13,7 @@ import DataTable from '../../ui/DataTable.vue'
 import DetailList from '../../ui/DetailList.vue'
 import { shownTime } from '../catalog/stops/cells'
 import { useWorkingDraft } from '../catalog/workingDraft'
-import { clearTimetable, draftCurrency, saveDefaultLanguage, saveSellerCountry, type DraftStep } from './setupDraft'
+import { clearTimetable, draftCurrency, saveDefaultLanguage, type DraftStep } from './setupDraft'
 import StepCard from './StepCard.vue'
 
 const props = defineProps<{ done: () => Promise<void> }>()
@@ -36,7 +38,6 @@ const summary = useResource(async (signal) => {
 })
 
 const activation = useAsyncAction(async () => {
-  await saveSellerCountry()
   await saveDefaultLanguage()
   await draft.activate({ comment: t('c.setup.title') })
   await props.done()
@@ -57,6 +58,7 @@ const redo = useAsyncAction(async () => {
             { id: 'name', label: $t('c.setup.operator.name') },
             { label: $t('c.setup.operator.currency'), value: data.network.currency },
             { label: $t('c.setup.operator.zone'), value: data.network.zone },
+            ...(data.network.country ? [{ label: $t('c.setup.operator.country'), value: countryName(data.network.country, locale) }] : []),
             ...(data.network.preset ? [{ label: $t('c.setup.preset.label'), value: $t(`c.setup.preset.names.${data.network.preset}`) }] : []),
             { label: $t('c.setup.review.stations'), value: data.stations },
             { id: 'services', label: $t('c.setup.review.services') },

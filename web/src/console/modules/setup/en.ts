@@ -27,6 +27,8 @@ export default {
     currency: 'Currency',
     currencyHint: 'Of all fares and reports. It cannot change once tickets are sold.',
     choose: 'Choose…',
+    country: 'Country',
+    countryHint: 'The default of phone numbers, invoice addresses and the shop’s languages',
     zone: 'Time zone',
     zoneHint: 'Of departure times and business days',
   },

@@ -9,12 +9,11 @@ import { useWorkingDraft } from '../catalog/workingDraft'
 import { offeredLanguages } from '../wording/offeredLanguages'
 import en from './en'
 import zh from './zh'
-import { countryOf } from './zones'
 
-export type Operator = Pick<Values['network'], 'name' | 'currency' | 'zone' | 'preset'>
+export type Operator = Pick<Values['network'], 'name' | 'currency' | 'zone' | 'country' | 'preset'>
 export type DraftStep = 'operator' | 'timetable' | 'review'
 
-const operatorOf = ({ name, currency, zone, preset }: Operator): Operator => ({ name, currency, zone, preset })
+const operatorOf = ({ name, currency, zone, country, preset }: Operator): Operator => ({ name, currency, zone, country, preset })
 const createDraft = () => useWorkingDraft().create(locale.value === 'zh' ? zh.title : en.title)
 
 // Makes it the working draft, and returns the first step that is still open.
@@ -36,18 +35,11 @@ export async function saveOperator(operator: Operator) {
   await draft.save('network', undefined, { ...operatorOf(operator), url }, etag)
 }
 
-// Without a seller, invoices say that the operator is in China.
-export async function saveSellerCountry() {
-  const draft = useWorkingDraft()
-  const [{ name, zone }, terms] = await Promise.all([draft.get('network'), draft.get('invoice-terms')])
-  const country = countryOf(zone)
-  if (country && country !== 'CN' && !terms['seller']) await draft.save('invoice-terms', undefined, { seller: { name, country }, tax: terms['tax'] }, terms.etag)
-}
-
-// The server starts with Chinese as the passengers' default, which an operator who sets up in English may not read.
+// Where the country's language is Chinese, it is the passengers' default, which an operator who sets up in English may not read.
 export async function saveDefaultLanguage(): Promise<void> {
   if (locale.value !== 'en' || offeredLanguages().join() !== 'zh,en' || !useAccessStore().may('setLanguages')) return
-  await put('/admin/languages', { body: { languages: ['en', 'zh'] } })
+  const { country } = await useWorkingDraft().get('network')
+  if (new Intl.Locale(`und-${country ?? 'CN'}`).maximize().language === 'zh') await put('/admin/languages', { body: { languages: ['en', 'zh'] } })
 }
 
 // The server's number of decimals, because browsers differ from ISO 4217 for some currencies.
@@ -73,5 +65,5 @@ export async function mergeOperatorWithFeed() {
   if (chosen.edit === null) return
   await draftsApi.discard(await draft.ensure(), { collection: 'network', key: '' })
   const [feed, fares] = await Promise.all([draft.get('network'), draft.get('fare-settings')])
-  await saveOperator({ name: chosen.name, preset: chosen.preset, zone: feed.zone, currency: fares.assumed ? chosen.currency : feed.currency })
+  await saveOperator({ name: chosen.name, country: chosen.country, preset: chosen.preset, zone: feed.zone, currency: fares.assumed ? chosen.currency : feed.currency })
 }
