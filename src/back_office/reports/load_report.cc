@@ -1,8 +1,10 @@
-// The report of load by segment, read from the tables of the departures board.
+// The report of load by segment, read from the tables of the departures board and from the record
+// of past departures.
 
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <optional>
 #include <ranges>
 #include <set>
 #include <tuple>
@@ -13,6 +15,7 @@
 #include "back_office/departure_board/board.h"
 #include "back_office/departure_board/departure_rows.h"
 #include "back_office/departure_board/unopened_departures.h"
+#include "back_office/reports/past_departures.h"
 #include "back_office/reports/report_fields.h"
 #include "back_office/reports/report_parts.h"
 #include "platform/db/values.h"
@@ -32,7 +35,23 @@ report_label stop_label(departure_record const& departure, stop_index stop) {
   return {station.code, station.name, station.name_en};
 }
 
-// The services with this number, now or when they were sold; sorted.
+// The last day on which the departures that nobody booked are those of the record.
+std::optional<service_day> last_recorded_day(report_sources const& from) {
+  return from.staff.records != nullptr ? past_departures{*from.staff.records}.last_day()
+                                       : std::nullopt;
+}
+
+std::optional<departure_record> find_load_departure(report_sources const& from,
+                                                    sql::connection& board,
+                                                    departure_id id) {
+  if (auto const last = last_recorded_day(from);
+      last && id.day <= *last && !find_departure_record(board, id)) {
+    return past_departures{*from.staff.records}.find(id);
+  }
+  return find_board_departure(board, from.schedule, id);
+}
+
+// The services with this number, now or earlier; sorted.
 std::vector<service_id> services_numbered(report_sources const& from, std::string_view typed) {
   auto const wanted = compact_number(typed);
   auto const is_wanted = [&](auto const& number) {
@@ -46,6 +65,11 @@ std::vector<service_id> services_numbered(report_sources const& from, std::strin
   for (auto row = from.db.prepare("SELECT service, title FROM report_trains"); row.step();) {
     consider(value_at<service_id>(row, 0), row.text(1));
   }
+  if (from.staff.records != nullptr) {
+    for (auto const& [id, title] : past_departures{*from.staff.records}.titles()) {
+      consider(id, title);
+    }
+  }
   for (auto const& each : from.schedule.services) {
     consider(each.id, train_title(each.numbers));
   }
@@ -53,19 +77,35 @@ std::vector<service_id> services_numbered(report_sources const& from, std::strin
 }
 
 // The departures that a report covers.
-struct load_scope {
-  std::string filter;  // a condition on the column `service`; empty for all services
-  unopened_departures empty;
-};
+class load_scope {
+ public:
+  load_scope(report_sources const& from, sql::connection& board, std::string_view train)
+      : records_{from.staff.records},
+        last_recorded_{last_recorded_day(from)},
+        services_{train.empty() ? std::nullopt : std::optional{services_numbered(from, train)}},
+        unopened_{board, from.schedule, services_ ? &*services_ : nullptr, last_recorded_} {}
 
-load_scope load_scope_of(report_sources const& from,
-                         sql::connection& board,
-                         std::string_view train) {
-  if (train.empty()) return {"", {board, from.schedule, nullptr}};
-  auto const services = services_numbered(from, train);
-  return {services.empty() ? " AND FALSE" : sql_filter("service", services),
-          {board, from.schedule, &services}};
-}
+  // A condition on the column `service`; empty for all services.
+  std::string filter() const {
+    if (!services_) return "";
+    return services_->empty() ? " AND FALSE" : sql_filter("service", *services_);
+  }
+
+  std::vector<departure_capacity> unbooked_on(service_day day) {
+    if (!last_recorded_ || day > *last_recorded_) return unopened_.on(day);
+    auto recorded = past_departures{*records_}.on(day);
+    std::erase_if(recorded, [this](departure_capacity const& each) {
+      return services_ && !std::ranges::binary_search(*services_, each.service);
+    });
+    return unopened_.among(day, std::move(recorded));
+  }
+
+ private:
+  back_office_db* records_;
+  std::optional<service_day> last_recorded_;
+  std::optional<std::vector<service_id>> services_;
+  unopened_departures unopened_;
+};
 
 struct load_sums {
   std::int64_t departures = 0;
@@ -81,7 +121,7 @@ struct load_sums {
     sold_segments += row.integer(3);
     seat_segments += row.integer(4);
   }
-  void add(unopened_departures::capacity const& empty) {
+  void add(departure_capacity const& empty) {
     ++departures;
     seat_segments += empty.seat_segments;
   }
@@ -94,12 +134,12 @@ void set_load_sums(sql::connection& db,
                    report_request const& request,
                    load_scope& scope,
                    report& out) {
-  auto row = db.prepare(scope.filter.empty()
+  auto row = db.prepare(scope.filter().empty()
                             ? "SELECT departures, sold_out, tickets, sold_segments, seat_segments "
                               "FROM departure_days WHERE day = ?"
                             : "SELECT 1, peak >= seats, tickets, sold_segments, seat_segments "
                               "FROM departures WHERE day = ? AND seats > 0" +
-                                  scope.filter);
+                                  scope.filter());
   using namespace fields;
   out.totals.fields = {kLoad, kDepartures, kSoldOut, kTicketsOnBoard};
   out.series = period_table(out.totals.fields);
@@ -111,7 +151,7 @@ void set_load_sums(sql::connection& db,
         sums.add(row);
         total.add(row);
       }
-      for (auto const& each : scope.empty.on(day)) {
+      for (auto const& each : scope.unbooked_on(day)) {
         sums.add(each);
         total.add(each);
       }
@@ -133,7 +173,7 @@ std::vector<departure_id> ranked_departures(sql::connection& db,
   auto row = db.prepare(fmt::format(
       "SELECT {0}_permille, service, {0}_band FROM departures WHERE day = ? AND seats > 0{1} "
       "ORDER BY {3}{0}_band {2}",
-      measure, scope.filter, descending ? "DESC" : "ASC", scope.filter.empty() ? "" : "+"));
+      measure, scope.filter(), descending ? "DESC" : "ASC", scope.filter().empty() ? "" : "+"));
   auto const sign = descending ? -1 : 1;
   using rank = std::tuple<std::int64_t, std::int32_t, std::int64_t>;  // the least is the first
   auto heap = std::vector<rank>{};
@@ -158,7 +198,7 @@ std::vector<departure_id> ranked_departures(sql::connection& db,
       admit({sign * row.integer(0), day.days, sign * row.integer(1)});
     }
     if (!may_rank(0, day)) continue;
-    for (auto const& each : scope.empty.on(day)) {
+    for (auto const& each : scope.unbooked_on(day)) {
       admit({0, day.days, sign * std::int64_t{std::to_underlying(each.service)}});
     }
   }
@@ -199,7 +239,7 @@ result<void> set_departures(report_sources const& from,
                      kSeats, kPeak,  kLoad,   kDeparture};
   out.has_more = ids.size() > end;
   for (auto i = request.offset; i < std::min(end, ids.size()); ++i) {
-    auto departure = find_board_departure(board, from.schedule, ids[i]);
+    auto departure = find_load_departure(from, board, ids[i]);
     if (!departure) {  // release 0.1.0 sold it, and nothing names its route
       departure = find_departure_record(board, ids[i]);
     }
@@ -215,7 +255,7 @@ result<void> set_segments(report_sources const& from,
                           report_request const& request,
                           departure_id id,
                           report& out) {
-  auto departure = find_board_departure(board, from.schedule, id);
+  auto departure = find_load_departure(from, board, id);
   if (!departure) return refuse(refusal_code::unknown_departure, "departure");
   out.subject = train_title(departure->route.run.numbers) + " " + to_text(id.day);
   std::erase_if(departure->classes, [&](class_occupancy const& each) {
@@ -248,7 +288,7 @@ result<void> build_load(report_sources const& from, report_request const& reques
     if (request.departure) {
       return set_segments(from, board, request, *request.departure, out);
     }
-    auto scope = load_scope_of(from, board, request.train);
+    auto scope = load_scope{from, board, request.train};
     set_load_sums(board, request, scope, out);
     return request.by == grouping::period ? set_page(out, out.series, request)
                                           : set_departures(from, board, request, scope, out);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
 
 #include "back_office/reports/report_builder.h"
 #include "back_office/reports/report_mailer.h"
@@ -18,7 +19,7 @@ struct report_service {
                  reporting_store& board,
                  back_office_db&,
                  identity const&,
-                 live_catalog const&,
+                 live_catalog&,
                  outbound::letter_box* mail,
                  clock const&,
                  rng&,
@@ -28,6 +29,7 @@ struct report_service {
   report_builder builder;
   schedule_store schedules;
   report_mailer mailer;
+  std::shared_ptr<void> const catalog_changes;  // records past departures before each
 };
 
 }  // namespace chepiao::reports
