@@ -51,6 +51,20 @@ operations:
       304: {description: Not changed since the ETag in If-None-Match.}
     errors: [NotFound, Unavailable]
 
+  getTermsVersion:
+    route: GET /api/v1/shop/terms/{number}
+    tag: shop
+    summary: Get a version of the terms
+    description: Each change of the page `terms` is a new version, which is kept. An order in the shop records the version in force.
+    access: public
+    priority: browse
+    pool: readers
+    parameters:
+      - {name: number, in: path, required: true, description: From 1., schema: {type: integer, minimum: 1}}
+    responses:
+      200: {description: OK., schema: TermsVersion}
+    errors: [NotFound, Unavailable]
+
   getWebManifest:
     route: GET /manifest.webmanifest
     tag: shop
@@ -253,6 +267,16 @@ schemas:
       text: {$ref: ShopText}
       updated_at: {type: string, format: date-time}
       etag: {type: string, description: For If-Match.}
+
+  TermsVersion:
+    type: object
+    description: "`text` is Markdown, in which HTML is plain text."
+    required: [version, title, text, published_at]
+    properties:
+      version: {type: integer, minimum: 1}
+      title: {$ref: ShopText}
+      text: {$ref: ShopText}
+      published_at: {type: string, format: date-time}
 
   NewShopPage:
     x-unchecked: [properties]

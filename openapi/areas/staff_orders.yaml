@@ -173,7 +173,7 @@ operations:
       - *until
       - {name: rows, in: query, required: false, description: What a row is., schema: {type: string, enum: [orders, tickets], default: orders}}
       - {name: format, in: query, required: true, description: The file format., schema: {type: string, enum: [csv, xlsx]}}
-      - {name: lang, in: query, required: false, description: The language of the headings., schema: {type: string, enum: [zh, en], default: zh}}
+      - {name: lang, in: query, required: false, description: The language of the headings., schema: {type: string, enum: [zh, en], description: "Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."}}
     responses:
       200:
         description: The spreadsheet.
@@ -567,6 +567,7 @@ schemas:
           order_id: {type: string}
           reference: {$ref: OrderReference}
       ticket_ids: {type: array, items: {type: string}}
+      accepted_terms: {type: integer, minimum: 1, description: "The version of the shop's terms that the buyer accepted: see `getTermsVersion`."}
       cause: {type: string, enum: [waived, disruption]}
       reason:
         type: string

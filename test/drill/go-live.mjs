@@ -185,7 +185,7 @@ async function checkBackups({ check, accepts, refuses, admin, save, server, fold
   refuses('only backups can be downloaded', await admin('GET', 'backups/catalogue/archive'), 'not_found')
   const [page, log] = [await admin('GET', 'connections'), await admin('GET', 'logbook')]
   check('the audit log has the download once', log.body.entries.filter(({ what }) => what.endsWith('/archive')).length === 1, log.text)
-  check('only HTTPS, a second disk and the second factor are missing', page.body.checklist.filter(({ done }) => !done).map(({ name }) => name).join() === 'https,backups,second_factor')
+  check('only HTTPS, a second disk, the second factor and the company’s own details are missing', page.body.checklist.filter(({ done }) => !done).map(({ name }) => name).join() === 'https,backups,tax,seller_address,terms,second_factor')
   for (const secret of secrets) {
     const isShown = (page.text + log.text + server.output).includes(secret)
     check(`${secret} is in no response, log or file`, !isShown && spawnSync('grep', ['-rqF', secret, server.data]).status === 1)

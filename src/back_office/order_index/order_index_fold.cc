@@ -110,7 +110,8 @@ class order_indexer final : public reporting_fold {
     set_tickets(row, e.tickets);
     log(row, {.kind = row.extras_only ? timeline_kind::extras_requested : timeline_kind::held,
               .amount = row.total,
-              .other = row.replaces});
+              .other = row.replaces,
+              .accepted_terms = e.accepted_terms});
   }
 
   void on(card_ordered const& e) {
@@ -123,7 +124,9 @@ class order_indexer final : public reporting_fold {
     if (e.card.kind == product_kind::pass) {
       rows_.link(row, e.card.holder);
     }
-    log(row, {.kind = timeline_kind::card_ordered, .amount = row.total});
+    log(row, {.kind = timeline_kind::card_ordered,
+              .amount = row.total,
+              .accepted_terms = e.accepted_terms});
   }
 
   void on(card_issued const& e) { on(order_ticketed{e.order}); }
@@ -172,7 +175,9 @@ class order_indexer final : public reporting_fold {
       rows_.link(row, each.passenger);
     }
     link_wishes(row, e.wishes);
-    log(row, {.kind = timeline_kind::waitlisted, .amount = e.deposit});
+    log(row, {.kind = timeline_kind::waitlisted,
+              .amount = e.deposit,
+              .accepted_terms = e.accepted_terms});
   }
 
   void on(order_widened const& e) {

@@ -13,7 +13,7 @@ void visit_order_details(auto& row, auto& codec) {
   }
   for (auto& e : codec.length(row.timeline)) {
     codec.fields(e.at, e.kind, e.amount, e.fee, e.staff, e.tickets, e.cause, e.reason, e.delay,
-                 e.seq);
+                 e.seq, e.accepted_terms);
     if (codec.presence(e.method)) codec.fields(*e.method);
     if (codec.presence(e.other)) codec.fields(e.other->high, e.other->low);
   }

@@ -23,7 +23,7 @@ CREATE TABLE order_index (
   status      INTEGER NOT NULL,
   total       INTEGER NOT NULL,
   checked_in  INTEGER NOT NULL,
-  details     BLOB    NOT NULL  -- see order_index_row.cc
+  details     BLOB    NOT NULL  -- see order_index_row.cc; with accepted terms
 ) STRICT;
 CREATE INDEX order_index_by_id ON order_index (high, low);
 CREATE INDEX order_index_by_status ON order_index (status, channel);

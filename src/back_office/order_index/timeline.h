@@ -71,8 +71,9 @@ struct timeline_entry {
   refund_cause cause{};
   waiver_reason reason{};
   seconds delay{};
-  std::uint64_t seq = 0;  // its row of the journal
-  std::string text{};     // of message_sent
+  std::uint64_t seq = 0;             // its row of the journal
+  std::uint32_t accepted_terms = 0;  // of an order's first entry: their version
+  std::string text{};                // of message_sent
 };
 
 std::string_view name_of(timeline_kind);

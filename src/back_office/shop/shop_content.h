@@ -34,9 +34,11 @@ struct shop_image_kind {
 inline constexpr auto kShopImageKinds = std::to_array<shop_image_kind>(
     {{"logo"}, {"icon_192", 192}, {"icon_512", 512}, {"icon_maskable", 512, true}});
 
+inline constexpr auto kTermsSlug = std::string_view{"terms"};
+
 // All pages but these two are help pages.
 constexpr bool is_legal_page(std::string_view slug) {
-  return slug == "terms" || slug == "privacy-notice";
+  return slug == kTermsSlug || slug == "privacy-notice";
 }
 
 struct shop_image {
@@ -66,6 +68,7 @@ struct shop_page {
 struct shop_content {
   shop_appearance appearance;
   std::map<std::string, std::shared_ptr<shop_page const>, std::less<>> pages;  // by slug
+  std::uint32_t terms_version = 0;  // of the terms among them, set by the store; 0: none
 };
 
 }  // namespace chepiao

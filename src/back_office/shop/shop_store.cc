@@ -5,12 +5,19 @@
 
 #include "back_office/records/back_office_db.h"
 #include "back_office/shop/shop_content.h"
+#include "back_office/shop/terms_versions.h"
 #include "platform/db/values.h"
 #include "platform/text/byte_view.h"
 
 namespace chepiao {
 namespace {
 
+std::uint32_t publish_terms_of(sql::connection& db, shop_content const& content) {
+  auto const terms = content.pages.find(kTermsSlug);
+  return terms != content.pages.end() ? publish_terms(db, *terms->second) : 0;
+}
+
+// Terms that an earlier release published get their number here.
 shop_content load_content(sql::connection& db) {
   auto out = shop_content{};
   out.appearance.color = srgb_color::parse(db.query_text("SELECT color FROM shop_color"));
@@ -28,6 +35,7 @@ shop_content load_content(sql::connection& db) {
              page.updated_at);
     out.pages.emplace(std::move(slug), std::make_shared<shop_page const>(std::move(page)));
   }
+  out.terms_version = publish_terms_of(db, out);
   return out;
 }
 
@@ -73,11 +81,16 @@ void store_pages(sql::connection& db, shop_content const& before, shop_content c
 
 shop_store::shop_store(back_office_db& records)
     : records_{records},
-      content_{std::make_shared<shop_content const>(records.read(load_content))} {}
+      content_{std::make_shared<shop_content const>(records.write(load_content))} {}
 
 std::shared_ptr<shop_content const> shop_store::current() const {
   auto const lock = std::lock_guard{content_mutex_};
   return content_;
+}
+
+std::uint32_t shop_store::terms_version() const {
+  auto const lock = std::lock_guard{content_mutex_};
+  return content_->terms_version;
 }
 
 std::shared_ptr<shop_content const> shop_store::change(
@@ -89,6 +102,7 @@ std::shared_ptr<shop_content const> shop_store::change(
   records_.write([&](sql::connection& db) {
     store_appearance(db, before->appearance, after->appearance);
     store_pages(db, *before, *after);
+    after->terms_version = publish_terms_of(db, *after);
   });
   auto const lock = std::lock_guard{content_mutex_};
   content_ = after;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -18,6 +19,8 @@ class shop_store {
 
   // Never waits for the disk.
   std::shared_ptr<shop_content const> current() const;
+  // The version of the terms that a buyer accepts now; 0 if there are none.
+  std::uint32_t terms_version() const;
 
   // Lets `edit` change a copy of the content, and returns that once it is durable. Changes run one
   // at a time. If `edit` returns false or the database throws, nothing has changed.

@@ -25,6 +25,7 @@ struct order_request {
   bool is_dry_run = false;
   bool on_board = false;
   bool has_boarded = false;
+  std::uint32_t accepted_terms = 0;
 };
 
 // What else an account may ask about its orders. A hold is deliberately not among them.

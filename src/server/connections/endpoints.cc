@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <boost/json/serialize.hpp>
 
+#include "back_office/shop/shop_store.h"
 #include "contract/connections.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/identity.h"
@@ -56,6 +57,7 @@ class overview {
     });
     auto const has_timetable = std::ranges::any_of(
         c_.schedule.services, [](auto const& each) { return !each.calls.empty(); });
+    auto const& invoicing = c_.version.invoicing;
     return {.site = site_,
             .sections = contract::list_of(
                 all_sections(), [this](section const& each) { return section_json(each); }),
@@ -68,6 +70,9 @@ class overview {
                 {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
                 {"backups", has_backup_elsewhere() || (copy_.copied_until && copy_.error.empty() &&
                                                        !is_copy_on_data_disk())},
+                {"tax", !invoicing.taxes.rates.empty()},
+                {"seller_address", !invoicing.seller.address.empty()},
+                {"terms", c_.shop.terms_version() != 0},
                 {"second_factor", keys_need_second_factor()}}};
   }
 

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/shop/shop_store.h"
 #include "contract/booking.h"
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/traveller_type.h"
@@ -31,6 +32,7 @@ async_result<order_response> order_own_card(request_context const& c,
                  meaning](std::vector<passenger_ref> const& holders) mutable {
     order.order = c.random.next_order_id(c.time.now());
     order.account = c.caller;
+    order.accepted_terms = c.shop.terms_version();
     if (!holders.empty()) order.holder = holders.front();
     return submit_order_command(c, std::move(order), key, meaning + meaning_of(holders));
   };

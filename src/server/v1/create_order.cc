@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/shop/shop_store.h"
 #include "contract/booking.h"
 #include "contract/order_quotes.h"
 #include "platform/http_server/calling_thread.h"
@@ -81,6 +82,7 @@ void place_hold(request_context const& c,
   auto request = order_request_of(c, c.caller, std::move(hold.order), known);
   request.quoted = quoted;
   request.admitted = hold.admitted;
+  request.accepted_terms = c.shop.terms_version();
   auto respond = [&c, &guesses, guesser = hold.guesser,
                   to = std::move(client)](result<reply>&& held) mutable {
     if (held) return respond_with_order(c, *std::move(held), std::move(to));

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "back_office/shop/shop_store.h"
 #include "contract/booking.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
@@ -66,6 +67,7 @@ async_result<order_response> create_waitlist_order(request_context const& c,
                             .stations = leg.stations});
   }
   order.account = c.caller;
+  order.accepted_terms = c.shop.terms_version();
   order.until = TRY(waitlist_deadline(body));
   order.added_trains = body.added_trains.value_or(false);
   order.product = body.product.value_or("");

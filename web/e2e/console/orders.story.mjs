@@ -24,8 +24,9 @@ async function sell(url) {
 }
 
 export default async function ({ open, step, t, server }) {
-  const { paid, held } = await sell(server.url)
   const staff = await open({ username: 'staff' })
+  await staff.api('PUT', '/admin/shop/pages/terms', { title: { en: 'Terms of carriage' }, text: { en: '# Animals\n\nDogs travel on a lead.' } })
+  const { paid, held } = await sell(server.url)
   const { page, button, field } = staff
   const dialog = page.getByRole('dialog')
   const link = ({ reference }) => page.getByRole('link', { name: reference })
@@ -88,6 +89,13 @@ export default async function ({ open, step, t, server }) {
     await button(t('ticket.refundConfirm'), dialog).click()
     await section(t('c.orders.timeline.heading')).getByText(t('c.orders.waiver.reasons.strike')).waitFor()
     await staff.inspect('order')
+  })
+
+  await step('the timeline opens the terms that the buyer accepted', async () => {
+    await button(t('c.orders.timeline.acceptedTerms', { version: 1 })).click()
+    await dialog.getByText('Dogs travel on a lead.').waitFor()
+    await staff.inspect('terms')
+    await page.keyboard.press('Escape')
   })
 
   await step('resending says why it cannot', async () => {

@@ -145,7 +145,8 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
                                  .money = s.rules.schedule.money,
                                  .passengers = {},
                                  .wishes = {},
-                                 .admitted = asked.admitted};
+                                 .admitted = asked.admitted,
+                                 .accepted_terms = asked.accepted_terms};
   if (asked.promo) {
     joined.promo = TRY(best_discount(promo.code, wishes));
   }

@@ -86,6 +86,7 @@ contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
     out.cause = e.cause == refund_cause::waived ? "waived" : "disruption";
   }
   if (e.reason != waiver_reason::none) out.reason = name_of(e.reason);
+  if (e.accepted_terms != 0) out.accepted_terms = e.accepted_terms;
   if (!e.text.empty()) out.text = e.text;
   if (e.delay != seconds{0}) out.delay_seconds = e.delay.count();
   return out;

@@ -7,14 +7,17 @@
 #include <fmt/format.h>
 #include <boost/json/serialize.hpp>
 
+#include "back_office/records/back_office_db.h"
 #include "back_office/shop/shop_store.h"
+#include "back_office/shop/terms_versions.h"
 #include "contract/schemas/Shop.h"
 #include "contract/shop.h"
+#include "platform/text/scan.h"
 #include "server/console/endpoints.h"
 #include "server/console/shop/shop_json.h"
 #include "server/endpoint/endpoint_table.h"
 
-// What anybody reads of the shop's content, from memory: also its style sheet and web app manifest.
+// What anybody reads of the shop's content: also its style sheet and web app manifest.
 
 namespace chepiao::api::console {
 namespace {
@@ -118,6 +121,16 @@ result<http::response> get_shop_page(request_context const& c) {
                        std::make_shared<std::string const>(contract::to_json(*page)));
 }
 
+result<contract::TermsVersion> get_terms_version(request_context const& c) {
+  auto const version = parse_integer<std::uint32_t>(c.path()).value_or(0);
+  auto const terms = c.records.read([&](sql::connection& db) { return find_terms(db, version); });
+  if (!terms) return refuse(refusal_code::not_found);
+  return contract::TermsVersion{.version = version,
+                                .title = {.zh = terms->title_zh, .en = terms->title_en},
+                                .text = {.zh = terms->text_zh, .en = terms->text_en},
+                                .published_at = contract::timestamp::utc(terms->updated_at)};
+}
+
 result<http::response> get_shop_image(request_context const& c,
                                       contract::GetShopImageQuery const& query) {
   auto const content = c.shop.current();
@@ -139,6 +152,7 @@ void add_shop_endpoints(endpoint_table& table) {
   table.add<op::getShopTheme>(get_shop_theme);
   table.add<op::getWebManifest>(get_web_manifest);
   table.add<op::getShopPage>(get_shop_page);
+  table.add<op::getTermsVersion>(get_terms_version);
   table.add<op::getShopImage>(get_shop_image);
 }
 

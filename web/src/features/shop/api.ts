@@ -10,4 +10,5 @@ export type ShopText = Schemas['ShopText']
 export const shopApi = {
   get: (signal?: AbortSignal) => get('/shop', { signal }),
   page: (slug: string, signal?: AbortSignal) => get('/shop/pages/{name}', { path: { name: slug }, signal }),
+  terms: (number: number, signal?: AbortSignal) => get('/shop/terms/{number}', { path: { number }, signal }),
 }

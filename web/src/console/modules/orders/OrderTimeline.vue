@@ -1,28 +1,32 @@
 <script setup lang="ts">
 // What happened to a booking, newest first. `references` are those of its orders.
 import { useI18n } from 'vue-i18n'
+import type { Booking } from '@/api/types'
 import { duration, money } from '@/i18n/format'
 import UiNotice from '@/ui/UiNotice.vue'
 import { useFormat } from '../../composables/useFormat'
 import type { Resource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import PageSection from '../../ui/PageSection.vue'
+import { billedEntry } from '../billingAccounts/billedEntry'
+import AcceptedTerms from './AcceptedTerms.vue'
 import type { Timeline, TimelineEntry } from './api'
 import { methodName } from './methodName'
 import { orderPath } from './orderText'
 
-const { reseller } = defineProps<{ timeline: Resource<Timeline>; references: string[]; reseller?: string }>()
+const { booking, reseller } = defineProps<{ booking: Booking; timeline: Resource<Timeline>; references: string[]; reseller?: string }>()
 
 const { t } = useI18n()
 const format = useFormat()
 const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed', 'card_refunded', 'extras_completed', 'voided']
 
-function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason, delay_seconds: delay }: TimelineEntry) {
+function details(entry: TimelineEntry) {
+  const { kind, amount, fee, method, ticket_ids: tickets, cause, reason, delay_seconds: delay } = entry
   return [
     tickets && t('c.orders.timeline.tickets', { numbers: tickets.map((id) => id.split('-')[1]).join(', ') }, tickets.length),
     amount && (returning.includes(kind) ? t('c.orders.timeline.back', { amount: money(amount) }) : money(amount)),
     fee && t('c.orders.timeline.fee', { amount: money(fee) }),
-    method && methodName(method, reseller, t),
+    billedEntry(entry, booking)?.name ?? (method && methodName(method, reseller, t)),
     delay && t(delay < 0 ? 'journey.early' : 'c.orders.timeline.delay', { delay: duration(Math.round(Math.abs(delay) / 60)) }),
     cause && t(`c.orders.timeline.${cause === 'waived' && fee?.amount ? 'partial' : cause}`),
     reason && t(`c.orders.waiver.reasons.${reason}`),
@@ -38,11 +42,12 @@ function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason
         <li v-for="(entry, index) in [...data.entries].reverse()" :key="index" class="relative ms-1 border-s border-line ps-4 pb-3 last:border-transparent last:pb-0">
           <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
           <p class="font-medium">
-            {{ $t(`c.orders.timeline.kinds.${entry.kind}`) }}
+            {{ $t(billedEntry(entry, booking)?.key ?? `c.orders.timeline.kinds.${entry.kind}`) }}
             <span v-if="entry.other_order && ['changed', 'extras_changed'].includes(entry.kind)" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
             <RouterLink v-else-if="entry.other_order && !references.includes(entry.other_order.reference)" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
           <p v-if="details(entry)">{{ details(entry) }}</p>
+          <AcceptedTerms v-if="entry.accepted_terms" :version="entry.accepted_terms" />
           <p v-if="entry.text" class="wrap-anywhere whitespace-pre-line">{{ entry.text }}</p>
           <p class="text-sm text-muted">
             <time :datetime="entry.at">{{ format.dateTime(entry.at) }}</time>
