@@ -2,15 +2,11 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Clock, day } from '../compat/lib/clock.mjs'
 import { BorderCompany, taxSettings } from './border-company.mjs'
+import { csvRows } from './csv-rows.mjs'
 import { run } from './server.mjs'
 import { unzip } from './zip-reader.mjs'
 
 export const title = 'books: every event has a balanced entry, revenue is owed until the trip, and a closed month stays'
-
-function csvRows(text) {
-  const [head, ...rows] = text.replace(/^\uFEFF/, '').trim().split('\r\n').map((line) => line.split(','))
-  return rows.map((cells) => Object.fromEntries(head.map((name, index) => [name, cells[index]])))
-}
 
 class Scene extends BorderCompany {
   // On the 26th of a month to come, so that the trip is in the month after.

@@ -9,6 +9,8 @@ export const day = 24 * hour
 /** Midnight before day 0, in the company's time zone. */
 export const epoch = Date.parse('2030-03-04T00:00:00+08:00')
 export const dateOf = (dayNumber) => new Date(epoch + 8 * hour + dayNumber * day).toISOString().slice(0, 10)
+export const monthOf = (dayNumber) => dateOf(dayNumber).slice(0, 7)
+export const dayOf = (time) => Math.floor((time - epoch) / day)
 
 export const seatClass = 'second'
 export const seats = ['1A', '1B', '1C', '1D', '2A', '2B', '2C', '2D']
@@ -21,6 +23,27 @@ export const feeFreeDelayMinutes = 60
 const kilometres = { ALD: 0, BIR: 70, CED: 160, DAM: 290, ELM: 200 }
 export const stations = Object.keys(kilometres)
 export const distance = (from, to) => Math.abs(kilometres[from] - kilometres[to])
+
+export const homeCountry = 'DE'
+/** The main line runs through three countries. Only its first border has a known place. */
+export const borders = {
+  countries: [{ code: 'AT', stations: ['CED'] }, { code: 'SK', stations: ['DAM'] }],
+  crossings: [{ between: ['BIR', 'CED'], km: { DE: 20, AT: 70 } }],
+}
+export const firstTaxRules = [
+  { permille: 190 },
+  { permille: 70, up_to_km: 80 },
+  { permille: 190, products: ['bicycle'] },
+  { permille: 70, products: ['rides'] },
+  { permille: 100, country: 'AT' },
+  { permille: 200, country: 'AT', products: ['bicycle'] },
+  { permille: 230, country: 'SK' },
+  { permille: 0, country: 'SK', cross_border: true },
+].map((rule) => ({ from: '2020-01-01', ...rule }))
+export const invoiceSettings = {
+  'seller-name': 'Walk Coaches', 'seller-tax-number': 'DE111111111', 'seller-address': 'Bahnhofstraße 1, 94032 Passau', 'seller-country': homeCountry,
+  'seller-iban': 'DE89 3704 0044 0532 0130 00', 'tax-rates': firstTaxRules, 'station-countries': borders.countries, 'border-crossings': borders.crossings,
+}
 
 const calls = (first, ...stops) => stops.map((station, i) => ({ station, minutes: (first + i) * 60 }))
 /** A main line and a branch from BIR. Every service runs daily. */
@@ -126,7 +149,7 @@ function ruleSet([code, { refund, change }], i) {
 
 /** With `split`, each service is two, and the second begins on that day. */
 export function writeFeed(folder, { rate, shifts, keys = 'usual', routes = 'usual', split }) {
-  const periods = split ? [['', `daily ${dateOf(0)}..${dateOf(split - 1)}`], ['-next', `daily ${dateOf(split)}..${dateOf(365)}`]] : [['', 'daily']]
+  const periods = split ? [['', `daily ${dateOf(0)}..${dateOf(split - 1)}`], ['-next', `daily ${dateOf(split)}..${dateOf(split + 365)}`]] : [['', 'daily']]
   const trips = Object.keys(feedServices).flatMap((number) => periods.map(([suffix, days]) => ({ key: disguises.keys[keys](number) + suffix, number, days })))
   const lines = disguises.routes[routes]
   const products = [

@@ -1,5 +1,5 @@
 // What the company's scheme gives for delays, and what bookings have got of it.
-import { compensationScheme, minute, pass, shiftOf } from './company.mjs'
+import { compensationScheme, day, minute, pass, shiftOf } from './company.mjs'
 import { runOf } from './notation.mjs'
 import { sum } from './prices.mjs'
 import { until } from './stage.mjs'
@@ -18,7 +18,8 @@ export function earned(world, booking, counts = () => true) {
     const late = (tally.arrives(last) - tally.scheduled(last, last.to)) / minute
     const known = rides.flatMap((ride) => causes.get(runOf(ride)) ?? [])
     const isExcused = known.length > 0 && known.every((cause) => compensationScheme.excused_causes.includes(cause))
-    if (!hasArrived(world, last) || isExcused) return 0
+    const isTooLate = tally.now() > tally.arrives(last) + compensationScheme.claim_days * day
+    if (!hasArrived(world, last) || isExcused || isTooLate) return 0
     const percent = compensationScheme.bands.findLast(({ minutes }) => late >= minutes)?.percent ?? 0
     return sum(tickets, (ticket) => {
       const own = tickets.filter(({ who }) => who === ticket.who)
@@ -30,7 +31,8 @@ export function earned(world, booking, counts = () => true) {
 
 export async function readCompensatedTickets(world, booking) {
   const { entries } = await world.call('support', 'GET', `admin/orders/${booking.view.booking_id}/timeline?scope=booking`)
-  for (const id of entries.flatMap((entry) => (entry.kind === 'compensated' ? entry.ticket_ids : []))) world.compensated.add(id)
+  booking.compensations = entries.filter(({ kind }) => kind === 'compensated')
+  for (const id of booking.compensations.flatMap((entry) => entry.ticket_ids)) world.compensated.add(id)
 }
 
 async function runReview({ call }) {

@@ -8,7 +8,7 @@ const named = (prefix, names, test) => names.map((name) => [`${prefix}${name}`, 
 
 /** By name: whether a booking has it now. Operations are features too, once they have changed a booking. */
 const features = [
-  ...named('sold by ', ['shop', 'counter', 'reseller', 'grpc', 'waitlist', 'watch', 'driver', 'host', '12306'], (via) => (booking) => booking.via === via),
+  ...named('sold by ', ['shop', 'counter', 'reseller', 'grpc', 'waitlist', 'watch', 'driver', 'host', '12306', 'import'], (via) => (booking) => booking.via === via),
   ...named('code ', Object.keys(promoCodes), (code) => (booking) => booking.promo === code),
   ...named('paid by ', ['balance', 'stripe', 'counter', 'voucher'], (method) => (booking) => method in booking.paid),
   ...named('', Object.keys(fares), (fare) => hasTicket((ticket) => ticket.fare === fare)),
@@ -16,6 +16,7 @@ const features = [
   ...named('', ['child', 'companion'], (type) => hasTicket((ticket) => ticket.type === type && !ticket.lap)),
   ...named('', ['lap', 'pass'], (field) => hasTicket((ticket) => ticket[field])),
   ...named('', ['group', 'return'], hasDiscount),
+  ['school', ({ billed }) => billed > 0],
   ['guest', ({ isGuest }) => isGuest],
   ['connection', ({ view }) => view.journeys.some(({ legs }) => legs.length > 1)],
 ]

@@ -1,10 +1,10 @@
 // The agent at the host: sales, refunds and changes as typed commands, and the PNR of a booking.
 import { dateOf } from './company.mjs'
 import { rideText } from './notation.mjs'
+import { cents } from './prices.mjs'
 import { Refusal } from './stage.mjs'
 import { rideParameters, runTask } from './tasks.mjs'
 
-const cents = (text) => Math.round(100 * Number(text))
 /** The host's own refusals, by what the shop says instead. It has no reason for a coach that it does not list. */
 const shopCodes = { continuity: 'overlapping_legs', duplicate_segment: 'overlapping_legs', no_routing: undefined }
 

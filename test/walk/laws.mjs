@@ -2,8 +2,9 @@
 //
 // A check runs if the step's event has the field `needs`. With `eachBooking` it runs for every booking that the step has read.
 // It returns what is wrong, or nothing. A breach with an amount `by` can be excused up to a margin: see exemptions.mjs.
+// One that names its `booking` is shrunk faster.
 import { channels } from './channels.mjs'
-import { driversOf, extras, fares, feeFreeDelayMinutes, hour, pass, rateOf, services } from './company.mjs'
+import { driversOf, extras, fares, feeFreeDelayMinutes, hour, rateOf, services } from './company.mjs'
 import { pnrMismatch } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { partyJobChecks } from './party-jobs.mjs'
@@ -60,7 +61,7 @@ const stock = {
       ticket.fare && !ticket.lap && below(`${ticket.fare} left on ${runOf(ticket)}`, tally.freeContingent(ticket, ticket.fare), 0)),
   },
   'a pass gives no more than its rides': {
-    eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ticketsOnPass(ticket.pass).length, pass.product.rides)),
+    eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ticketsOnPass(ticket.pass).length, world.ridesOf(ticket.pass))),
   },
   'a void or reversed voucher pays for nothing': {
     eachBooking: (event) => isFirstSale(event) && event.booking.spentDeadVoucher && 'it was taken',
@@ -259,6 +260,24 @@ const money = {
   },
 }
 
+const ofBooks = (name) => ({ needs: 'books', check: ({ books }) => first(books[name], (figure) => differs(...figure)) })
+
+const accounts = {
+  'the account suspense is never used': ofBooks('suspense'),
+  'each sale has the tax of its day, and what goes back reverses it': {
+    needs: 'books',
+    check: ({ books }) => first(books.bookings, ({ booking, postings, figures }) => {
+      const wrong = !booking.hasFailed && first(figures, (figure) => differs(...figure))
+      const rows = postings.map(({ entry, event, role, rate, amount }) => `${entry} ${event} ${role} ${rate} ${amount}`)
+      return wrong && { booking, text: [`booking ${booking.id}, ${wrong}`, ...rows].join('\n') }
+    }),
+  },
+  'revenue is deferred until it is travelled': ofBooks('revenue'),
+  "hledger's balances equal the ledger": ofBooks('ledger'),
+  "hledger's balances equal the tax report": ofBooks('taxReport'),
+  'the books have the bank payments and the cash differences': ofBooks('payments'),
+}
+
 const staff = {
   'nobody gives away more than their limit without a second person': {
     needs: 'spending',
@@ -383,7 +402,11 @@ const pastStays = {
     needs: 'closedDays',
     check: ({ closedDays }, world) => first(closedDays, ({ day, books }) => differs(day, books, world.closedDays.get(day) ?? books)),
   },
+  'a closed month keeps its export': ofBooks('closedExports'),
+  'a month has the account numbers and tax codes of its closing': ofBooks('chart'),
 }
+
+const isChanged = ({ booking, before }) => differs('tickets and money', [booking.tickets.map(sold), booking.net], [before.tickets.map(sold), before.net])
 
 const decisionsStay = {
   "a catalog version has each coach once, with the operator's times, prices and cancellations": {
@@ -397,15 +420,16 @@ const decisionsStay = {
     check: ({ rosters }) => first(rosters, ({ run, drivers }) => differs(`rows of ${runOf(run)}`, rosters.filter((row) => runOf(row.run) === runOf(run)).length, 1)
       || differs(`drivers of ${runOf(run)}`, drivers, driversOf(run.service))),
   },
-  'a repeated request changes nothing': {
-    needs: 'repeated',
-    eachBooking: ({ repeated, booking, before }) => differs('order', ...repeated)
-      || differs('tickets and money', [booking.tickets.map(sold), booking.net], [before.tickets.map(sold), before.net]),
+  'a repeated request changes nothing': { needs: 'repeated', eachBooking: (event) => differs('order', ...event.repeated) || isChanged(event) },
+  'a repeated import adds nothing': {
+    needs: 'importedAgain',
+    check: ({ importedAgain }) => differs('result', importedAgain, { added: 0, existing: 1, problems: [] }),
   },
+  'a repeated import changes no booking': { needs: 'importedAgain', eachBooking: isChanged },
 }
 
 const byLaw = {
-  Stock: stock, 'One answer': oneAnswer, 'The word holds': wordHolds, 'No profit': noProfit, 'No trap': noTrap, 'Money is conserved': { ...money, ...staff },
+  Stock: stock, 'One answer': oneAnswer, 'The word holds': wordHolds, 'No profit': noProfit, 'No trap': noTrap, 'Money is conserved': { ...money, ...accounts, ...staff },
   'Nobody is stranded': nobodyStranded, 'The last message is true': lastMessage, 'The past stays': pastStays, 'Decisions stay': decisionsStay,
 }
 

@@ -4,6 +4,7 @@ import { rideText } from './notation.mjs'
 import { stopIndex } from './tally.mjs'
 
 export const sum = (items, valueOf = (item) => item) => items.reduce((total, item) => total + valueOf(item), 0)
+export const cents = (decimal) => Math.round(100 * Number(decimal))
 export const share = (amount, percent) => Math.round(amount * percent / 100)
 /** A percentage of a fare is rounded down, unlike a fee or a promo code. */
 const fareShare = (fare, percent) => Math.floor(fare * percent / 100)

@@ -1,6 +1,6 @@
 // The refusals that a well-formed request can get, each with what the tally must show for it to be true.
 import { channels } from './channels.mjs'
-import { extras as extraTerms, fares, hour, minute, pass, passDistance, presaleDays } from './company.mjs'
+import { extras as extraTerms, fares, hour, minute, passDistance, presaleDays } from './company.mjs'
 import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.mjs'
 
 const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
@@ -26,7 +26,7 @@ function lacksExtras({ tally }, { rides, party, given, kind, extras }) {
 }
 
 const passOf = (world, { party, buyer }) => party.find((person) => person.pass)?.pass ?? world.passes.get(buyer).reference
-const lacksRides = (world, request) => world.ticketsOnPass(passOf(world, request)).length + Math.max(1, request.rides.length) > pass.product.rides
+const lacksRides = (world, request) => world.ticketsOnPass(passOf(world, request)).length + Math.max(1, request.rides.length) > world.ridesOf(passOf(world, request))
 
 const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition)
 

@@ -1,6 +1,5 @@
 // The company's two kiosks, and what their accounts must show for the bookings that they have sold.
-import { dateOf, day, epoch } from './company.mjs'
-import { sum } from './prices.mjs'
+import { cents, sum } from './prices.mjs'
 
 export const kiosks = ['kiosk1', 'kiosk2']
 export const firstTerms = { commission_rate: 750, credit_limit: 100_000_000 }
@@ -31,13 +30,11 @@ export async function payOnAccount(world, booking, order) {
 
 export const refundedToAgency = ({ view }) => sum((view.money.refunded_to ?? []).filter(({ tender }) => tender?.code === 'agency.funds'), ({ amount }) => amount.amount)
 const commissionOf = (booking) => Math.round((booking.account.charged - refundedToAgency(booking)) * booking.account.rate / 10_000)
-const cents = (text) => Math.round(100 * Number(text))
 
 /** Its statements from the first month to this one. */
 async function statementsOf({ call, tally }, kiosk) {
-  const months = new Set(Array.from({ length: Math.floor((tally.now() - epoch) / day) + 1 }, (_, i) => dateOf(i).slice(0, 7)))
   const statements = []
-  for (const month of months) statements.push(await call(kiosk, 'GET', `admin/counter/account/statement?month=${month}`))
+  for (const month of tally.months) statements.push(await call(kiosk, 'GET', `admin/counter/account/statement?month=${month}`))
   return statements
 }
 

@@ -12,11 +12,12 @@ import { compileProtos, GrpcClient } from '../drill/grpc-client.mjs'
 import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
 import { WireClient } from '../drill/wire-client.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
-import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, minute, promoCodes, roles, writeFeed } from './company.mjs'
+import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, invoiceSettings, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
 import { Provider } from './provider.mjs'
 import { RealtimeSource } from './realtime-source.mjs'
 import { firstTerms, kiosks } from './resellers.mjs'
+import { schoolTerms } from './school.mjs'
 import { enrolTerminal } from './tasks.mjs'
 
 export const customers = ['ann', 'bob', 'cyd']
@@ -67,7 +68,7 @@ export class Stage {
     this.payments = await this.provider.start(this.folder)
     this.server = new Server(this.data, '--payments', this.payments, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
-      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1',
+      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1', '--clock-gap-days', '90',
       '--mail-server', this.mailbox.folder, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
     this.server.port = port
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
@@ -78,6 +79,10 @@ export class Stage {
     await this.#createAccounts()
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
     await this.call('finance', 'PUT', 'admin/compensation/scheme', compensationScheme)
+    await this.call('boss', 'PATCH', 'admin/catalog/settings', { values: invoiceSettings })
+    this.schoolNumber = (await this.call('finance', 'POST', 'admin/billing-accounts', schoolTerms)).number
+    const { accounts } = await this.call('finance', 'GET', 'admin/accounting/chart')
+    this.accountNumbers = Object.fromEntries(accounts.map(({ role, default_number: number }) => [role, number]))
     for (const [service, [first, second]] of Object.entries(feedServices)) {
       const { journeys } = await this.call(null, 'GET', `journeys?from=${first.station}&to=${second.station}&date=${dateOf(1)}`)
       const id = journeys.find(({ legs }) => legs[0].service === service).legs[0].departure_id
@@ -128,6 +133,13 @@ export class Stage {
   async restartAt(time, how) {
     await this.stop(how)
     this.clock = new Clock(time)
+    await this.#start()
+  }
+
+  /** Starts on read models that are made anew from the journal. */
+  async rebuild() {
+    await this.stop('kill')
+    await this.command('rebuild')
     await this.#start()
   }
 

@@ -1,6 +1,7 @@
 // The walk's own record of how the coaches run and what is taken in them.
 import {
-  connectionMinutes, counterQuota, epoch, day as dayLength, extras, fares, feedServices, firstEdition, firstFeed, minute, seats, services, shiftOf, stations,
+  connectionMinutes, counterQuota, dayOf, epoch, day as dayLength, extras, fares, feedServices, firstEdition, firstFeed, firstTaxRules, minute, monthOf,
+  seats, services, shiftOf, stations,
 } from './company.mjs'
 import { runOf } from './notation.mjs'
 
@@ -12,6 +13,7 @@ export const overlaps = (a, b) => runOf(a) === runOf(b)
 export class Tally {
   feed = firstFeed
   edition = firstEdition
+  taxRules = firstTaxRules
   /** By departure: minutes. */
   delays = new Map()
   /** The realtime feed's last message. Its `minutes` count for its `run` until staff announce others. */
@@ -34,7 +36,12 @@ export class Tally {
   }
 
   get today() {
-    return Math.floor((this.now() - epoch) / dayLength)
+    return dayOf(this.now())
+  }
+
+  /** From the first to the one that is running. */
+  get months() {
+    return [...new Set(Array.from({ length: this.today + 1 }, (_, day) => monthOf(day)))]
   }
 
   scheduled({ service, day }, station) {

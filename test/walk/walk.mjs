@@ -6,40 +6,6 @@ import { operations } from './operations/index.mjs'
 import { remember, settle } from './settlement.mjs'
 import { attempt, World } from './world.mjs'
 
-/** Mulberry32. */
-function seeded(seed) {
-  let state = Math.imul(seed, 0x9e3779b1)
-  const next = () => {
-    state = (state + 0x6d2b79f5) | 0
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1)
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
-  }
-  const below = (limit) => Math.floor(next() * limit)
-  return { below, chance: (probability) => next() < probability, pick: (items) => items[below(items.length)] }
-}
-
-/** Each step is planned when the one before it has run. */
-export const randomSteps = (seed, count) => function* (world) {
-  const random = seeded(seed)
-  const names = Object.entries(operations).flatMap(([name, { weight }]) => Array(Math.round(weight * 20)).fill(name))
-  let n = 1
-  function* plan(op) {
-    world.stepNumber = n
-    const fields = operations[op].plan(world, random)
-    if (fields) yield JSON.parse(JSON.stringify({ n: n++, op, ...fields }))
-  }
-  while (n <= count) yield* plan(random.pick(names))
-  yield { n: n++, op: 'audit' }
-  yield { n: n++, op: 'readMail' }
-  yield { n: n++, op: 'weeksLater' }
-  for (let i = 0; i < count / 25; ++i) yield* plan(random.pick(['adjust', 'adjust', 'adjust', 'returnFee', 'reverse', 'correctTender', 'claim', 'claim', 'refundCompensated']))
-  yield { n: n++, op: 'audit' }
-  yield { n, op: 'verify' }
-}
-
-export const scriptedSteps = (script) => () => script
-
 function isExcused(name, breach, event, world, observer) {
   let rest = breach.by ?? Infinity
   for (const exemption of exemptions.filter((each) => each.checks.includes(name))) {
@@ -60,7 +26,7 @@ function judge(world, event, observer) {
       const breach = !subject.booking?.hasFailed && (eachBooking ?? check)(subject, world)
       if (!breach || isExcused(name, breach, subject, world, observer)) continue
       const context = eachBooking ? `a booking by ${subject.booking.via}` : [event.step.op, event.refusal?.code].filter(Boolean).join(', ')
-      return { kind: `${law}: ${name} (${context})`, text: breach.text ?? breach, booking: subject.booking }
+      return { kind: `${law}: ${name} (${context})`, text: breach.text ?? breach, booking: breach.booking ?? subject.booking }
     }
   }
   return undefined

@@ -1,9 +1,11 @@
 // The state of one run: the bookings as their buyers see them, and the money that the walk has handed over.
-import { dateOf, day, epoch, rateOf, seatClass, shiftOf } from './company.mjs'
+import { recordSales } from './books/sales.mjs'
+import { dateOf, day, epoch, pass, rateOf, seatClass, shiftOf } from './company.mjs'
 import { readPnr } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { isExplained } from './refusals.mjs'
 import { payOnAccount } from './resellers.mjs'
+import { chargeSchool } from './school.mjs'
 import { Refusal, until } from './stage.mjs'
 import { isHeld, stopIndex, Tally } from './tally.mjs'
 
@@ -30,6 +32,12 @@ export class Booking {
   allowance = 0
   /** What it has got for delays. */
   compensation = 0
+  /** The entries of its timeline that paid it. */
+  compensations = []
+  /** What was charged to the school. */
+  billed = 0
+  /** By order: see books/sales.mjs. */
+  sales = new Map()
   features = new Set()
 
   /** `id` is the number of the step that made it. Staff read a booking that has no `owner`. */
@@ -91,6 +99,13 @@ export class World {
   topUps = {}
   /** By kiosk: see resellers.mjs. */
   kioskAccounts = {}
+  school = { payments: 0 }
+  /** By the number of the step that imported it. */
+  importedFiles = new Map()
+  /** By the number of the step that closed it: its `id`, the `expected` cash, and the `surplus` of its latest count. */
+  closedShifts = new Map()
+  /** By month: the `chart` at its closing, and the `digests` of its first export. */
+  closedMonths = new Map()
   watchJobs = new Set()
   /** The ids of the tickets that have got compensation. */
   compensated = new Set()
@@ -112,6 +127,8 @@ export class World {
   constructor(stage) {
     this.stage = stage
     this.prefixes = { ...stage.prefixes }
+    this.clerkShift = stage.clerkShift
+    this.chart = { numbers: stage.accountNumbers, taxCodes: {} }
     this.call = stage.call.bind(stage)
     this.tally = new Tally(() => stage.clock.now())
   }
@@ -137,7 +154,10 @@ export class World {
   /** Whether the ticket cannot be travelled, and is refunded when its departure closes. */
   isKept = (ticket) => !this.tally.carries(ticket) && !this.compensated.has(ticket.id)
 
-  isPassReversed = (passId) => [...this.bookings.values()].some((booking) => booking.reference === passId && booking.isReversed)
+  passOf = (passId) => [...this.bookings.values()].find(({ reference }) => reference === passId)
+  isPassReversed = (passId) => Boolean(this.passOf(passId)?.isReversed)
+  /** An imported pass has the rides that were left of it. */
+  ridesOf = (passId) => this.passOf(passId)?.passRides ?? pass.product.rides
 
   ticketsOnPass(passId) {
     return [...this.bookings.values()].flatMap(({ tickets }) => tickets.filter((ticket) => ticket.pass === passId && isHeld(ticket)))
@@ -166,6 +186,7 @@ export class World {
         type: shown.passenger.type, lap: shown.place === 'lap', isUnseated: shown.place === 'none',
         fare: shown.product?.code, pass: shown.pass?.pass_id,
         extras: (shown.extras ?? []).map(({ code }) => code).sort(), nonRefundable: shown.non_refundable?.amount ?? 0,
+        extraPrices: Object.fromEntries((shown.extras ?? []).map(({ code, price }) => [code, price.amount])),
         kept: shown.discounts?.find(({ kind }) => kind === 'kept')?.amount.amount ?? 0,
         checkedIn: shown.checked_in, feeFree: feeFree.has(shown.ticket_id), expected: Date.parse(shown.expected_departs_at),
         replaces: order.replaces?.ticket_ids ?? [],
@@ -192,6 +213,7 @@ export class World {
       return ticket
     }))
     booking.changing = undefined
+    recordSales(this, booking, isMoved)
     if (booking.pnr) booking.pnrView = await readPnr(this, booking)
   }
 
@@ -199,9 +221,10 @@ export class World {
     for (const booking of bookings) await this.read(booking, options)
   }
 
-  /** Pays what is due. `method` is "balance", "stripe", "counter" or a kiosk's "account". */
+  /** Pays what is due. `method` is "balance", "stripe", "counter", "school" or a kiosk's "account". */
   async pay(booking, order, method) {
     if (method === 'account') return payOnAccount(this, booking, order)
+    if (method === 'school') return chargeSchool(this, booking, order)
     const path = `orders/${order.order_id}/payments`
     if (method === 'counter') await this.call('clerk', 'POST', `admin/${path}`, { method })
     else if (method === 'balance' || order.due.amount === 0) await this.call(booking.owner, 'POST', path, { method: 'balance' })

@@ -23,7 +23,7 @@ async function quoteByRequest(world, booking, { kind, given, rides, body }, { vi
   async function take() {
     const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
     if (order.due && abandons) return post(world, booking.owner, `orders/${order.order_id}/cancel`, {}).then(() => 'abandoned')
-    return order.due && world.pay(booking, order, isCounter ? 'counter' : via === 'reseller' ? 'account' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+    return order.due && world.pay(booking, order, isCounter ? (booking.billed > 0 ? 'school' : 'counter') : via === 'reseller' ? 'account' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
   }
   return { ...quote, take }
 }

@@ -3,6 +3,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { until } from '../stage.mjs'
 import { agentBalance, noticedTrains } from '../tasks.mjs'
 
+/** The server keeps notices for 180 days, and a trip is booked a few days ahead. */
+const noticeDays = 170
+
 const somePnr = (isFit) => (world, random) => {
   const booking = random.pick([...world.bookings.values()].filter((each) => each.pnrView && !each.hasFailed && isFit(each, world)).slice(-4))
   return booking && { booking: booking.id }
@@ -18,7 +21,7 @@ export const agents = {
   /** After the operator has moved or refunded its tickets, the last notice of a PNR has the trains that it holds. */
   agentReads: {
     weight: 1,
-    plan: somePnr((booking) => booking.wasLastChangedByOperator),
+    plan: somePnr(({ wasLastChangedByOperator, wish }, { tally }) => wasLastChangedByOperator && tally.today < wish.day + noticeDays),
     async run(world, step, booking) {
       if (!booking.wasLastChangedByOperator) return undefined
       let trains

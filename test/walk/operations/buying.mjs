@@ -21,7 +21,7 @@ function planPurchase(world, random, via, route) {
     byTask: (via === 'host' && random.chance(0.6)) || undefined,
     namesSeats: (sells.includes('seats') && random.chance(0.1)) || undefined,
     voucher: sells.includes('journeys') && random.chance(0.1) ? random.pick([...world.vouchers.keys()]) : undefined,
-    pay: random.chance(0.05) ? undefined : isCounter ? 'counter' : via === 'reseller' ? 'account' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
+    pay: random.chance(0.05) ? undefined : via === 'counter' && random.chance(0.4) ? 'school' : isCounter ? 'counter' : via === 'reseller' ? 'account' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
   }
 }
 

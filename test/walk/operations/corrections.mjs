@@ -1,9 +1,9 @@
 // Operations on money that has been paid: gift cards, reversals at the provider, voids, and refunds by staff at any time.
-import { day, giftCard, pass } from '../company.mjs'
+import { giftCard, pass } from '../company.mjs'
 import { rideText } from '../notation.mjs'
 import { sum } from '../prices.mjs'
 import { giveAway, returnedTo, someStaff } from '../staff.mjs'
-import { customers, until } from '../stage.mjs'
+import { customers } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 
 const paidBookings = (world) => [...world.bookings.values()].filter((booking) => !booking.unpaidOrder && !booking.isWaiting)
@@ -129,8 +129,8 @@ export const corrections = {
       // Only for a booking's first payment does the walk know what is left.
       if (booking.owner || paid.counter + (paid.voucher ?? 0) !== first.total.amount) return undefined
       const [from, to] = booking.isPaidByCard ? ['card', 'cash'] : ['cash', 'card']
-      // A kiosk's account is no tender.
-      const held = booking.account ? 0 : paid.counter - sum((money.refunded_to ?? []).filter(({ method }) => method === 'counter'), ({ amount }) => amount.amount)
+      // An account is no tender, and an import brought no money.
+      const held = booking.account || booking.billed > 0 || booking.via === 'import' ? 0 : paid.counter - sum((money.refunded_to ?? []).filter(({ method }) => method === 'counter'), ({ amount }) => amount.amount)
       const request = ['POST', `admin/counter/orders/${first.order_id}/tender-corrections`, { from, to, reason: 'Wrong key' }]
       const cash = booking.recordedCash ?? paid.counter
       const { answer, refusal, spending } = await giveAway(world, step, 'cash_transfer', request, (done) => (done && from === 'cash' ? cash : 0))
@@ -149,23 +149,6 @@ export const corrections = {
       if (!answer) return undefined
       world.given.push({ by: 'clerk', kind: 'void', amount: await returnedTo(world, booking)() })
       return { waived, byOperator: true }
-    },
-  },
-
-  /** So long that every trip is over. Only corrections follow it. */
-  weeksLater: {
-    weight: 0,
-    async run(world) {
-      const { open, stage } = world
-      await stage.restartAt(stage.clock.now() + 40 * day, 'kill')
-      // Guests who never paid are erased by then.
-      for (const { isGuest, owner } of world.bookings.values()) if (isGuest) stage.tokens.delete(owner)
-      const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept)
-      await until('holds, waitlist requests and kept tickets to end', async () => {
-        await world.readAll(open.filter(isPending))
-        return !open.some(isPending)
-      })
-      return { mayCompensate: true }
     },
   },
 }

@@ -53,7 +53,7 @@ export const goodwill = {
     weight: 0.3,
     plan: (world, random) => ({ amount: random.pick([500, 1200, 2500]), ...someStaff(random, ['clerk']), by: 'clerk' }),
     async run(world, step) {
-      const shift = `admin/shifts/${world.stage.clerkShift}`
+      const shift = `admin/shifts/${world.clerkShift}`
       const inDrawer = async () => (await world.call('auditor', 'GET', shift)).expected.amount
       const was = await inDrawer()
       return spend(world, step, 'cash_transfer', ['POST', `${shift}/transfers`, { direction: 'out', amount: step.amount }], async () => was - await inDrawer())

@@ -4,8 +4,9 @@ import { dateOf, roles } from '../company.mjs'
 import { hostLines } from '../host.mjs'
 import { parseParty, parseRide, rideText, runOf } from '../notation.mjs'
 import { sum } from '../prices.mjs'
+import { readReport } from '../reports.mjs'
 import { kioskFigures, kiosks } from '../resellers.mjs'
-import { customers, office, openingBalance, until } from '../stage.mjs'
+import { customers, office, openingBalance } from '../stage.mjs'
 import { agentBalance } from '../tasks.mjs'
 import { attempt, rideOf } from '../world.mjs'
 import { bookedRide, someFare, someJourney, someParty, somePromo, someRide, someRoute, someTickets, withFare } from './choices.mjs'
@@ -35,12 +36,6 @@ async function partyText(world, step, party) {
   if (!step.promo && !party[0].hasPass) return step.party
   const passengers = party.map((person) => ({ ...world.passenger(person, step.buyer), name: undefined, age: person.age }))
   return (await world.call(step.buyer, 'POST', 'parties', { passengers, promo_code: step.promo })).party
-}
-
-async function report({ call, tally }, name) {
-  let found
-  await until('the reports', async () => (found = await call('auditor', 'GET', `admin/reports/${name}?from=${dateOf(0)}&until=${dateOf(tally.today)}`)).up_to_date)
-  return found
 }
 
 /** The boss is left out, because the opening balances count as goodwill. */
@@ -158,11 +153,12 @@ export const reading = {
       const whole = bookings.filter(({ isReversed }) => !isReversed)
       const payments = stage.provider.record.filter(({ id }) => whole.some((booking) => booking.payments.includes(id)))
       figures.push(['the provider', sum(payments, ({ brought, returned }) => brought - returned), kept('stripe', whole)])
-      const { totals: { income } } = await report(world, 'revenue')
-      figures.push(['the revenue report', income.amount, sum(bookings.filter((each) => !each.isWaiting && !each.unpaidOrder), ({ net }) => net)])
+      const { totals: { income } } = await readReport(world, 'revenue')
+      const sold = bookings.filter((each) => !each.isWaiting && !each.unpaidOrder)
+      figures.push(['the revenue report', income.amount, sum(sold, ({ net, importedValue = 0 }) => net - importedValue)])
       for (const kiosk of kiosks) figures.push(...await kioskFigures(world, kiosk))
       figures.push(await agentBalance(world))
-      figures.push(...staffFigures(world, await report(world, 'staff')))
+      figures.push(...staffFigures(world, await readReport(world, 'staff')))
       for (const { code, uses } of (await call('boss', 'GET', 'admin/promo-codes')).promo_codes) {
         const buyers = bookings.filter(({ view }) => view.orders[0].promo_code === code)
         // A ride that has run keeps the use, even if staff refund it weeks later.

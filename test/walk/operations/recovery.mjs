@@ -1,4 +1,4 @@
-// Operations that lose the server's disk at a moment at which the backup or the off-site copy has everything.
+// Operations that rebuild the read models, or lose the server's disk at a moment at which the backup or the off-site copy has everything.
 import { join } from 'node:path'
 import { removeFolder } from '../../drill/server.mjs'
 import { recoveryKey, until } from '../stage.mjs'
@@ -18,6 +18,16 @@ export const recovery = {
       await world.call('boss', 'PUT', 'admin/connections/offsite', { values: { storage: 'folder', folder: world.stage.copy, recovery_key: recoveryKey } })
       world.hasCopy = true
       return { keepsSales: true }
+    },
+  },
+
+  rebuild: {
+    weight: 0.03,
+    plan: () => ({}),
+    async run(world) {
+      await world.stage.rebuild()
+      await world.readAll(world.open)
+      return { everywhere: true, keepsSales: true }
     },
   },
 

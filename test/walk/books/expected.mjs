@@ -1,0 +1,62 @@
+// What the accounts of revenue and tax must hold for each booking at the end of today, by the tally.
+import { compensationScheme, pass } from '../company.mjs'
+import { sum } from '../prices.mjs'
+import { lineOf, shareOfItems } from './tax.mjs'
+
+const credit = (role, { rate, net, tax }, sign = 1) => [{ role, rate, amount: -sign * net }, { role: 'tax', rate, amount: -sign * tax }]
+const passSale = (world, id) => world.passOf(id).sales.get(id)
+
+/** By ticket id. The timeline has the sum for a journey's tickets, each of which is raised to the same band of the scheme. */
+function compensationByTicket({ compensations, tickets }) {
+  const paid = new Map()
+  for (const { amount: { amount }, ticket_ids: ids } of compensations) {
+    const valueOf = ({ price, pass: onPass }) => price + (onPass ? pass.product.amount / pass.product.rides : 0)
+    const upTo = ({ percent }) => ids.map((id) => Math.ceil(valueOf(tickets.find((each) => each.id === id)) * percent / 100) - (paid.get(id) ?? 0))
+    const parts = ids.length === 1 ? [amount] : compensationScheme.bands.map(upTo).find((each) => sum(each) === amount)
+    if (!parts) throw new Error(`no band of the scheme gives ${amount} for ${ids}`)
+    ids.forEach((id, i) => paid.set(id, (paid.get(id) ?? 0) + parts[i]))
+  }
+  return paid
+}
+
+function ticketPostings(world, booking) {
+  const compensation = compensationByTicket(booking)
+  return booking.live.flatMap((ticket) => {
+    const { items, feeRate } = booking.sales.get(ticket.order)
+    const roleOf = (extra) => (ticket.day > world.tally.today ? 'deferred_fares' : extra ? 'extras' : 'fares')
+    const returned = shareOfItems(items.get(ticket.id), compensation.get(ticket.id) ?? 0, ticket.pass ? passSale(world, ticket.pass).feeRate : feeRate)
+    return [
+      ...items.get(ticket.id).flatMap(({ extra, lines }) => lines.flatMap((line) => credit(roleOf(extra), line))),
+      ...returned.flatMap((line) => credit('compensation', line, -1)),
+    ]
+  })
+}
+
+/** A pass is earned with each ride, and the rest on its last day. */
+function passPostings(world, { reference, cardPrice, sales }) {
+  if (!cardPrice) return []
+  const { feeRate: rate, lastDay } = sales.get(reference)
+  const line = lineOf(rate, cardPrice)
+  const ofRide = Math.floor(line.net / world.ridesOf(reference))
+  const rides = world.ticketsOnPass(reference).filter(({ status, takesNoRide }) => status === 'TICKETED' && !takesNoRide)
+  const isAhead = (day) => day > world.tally.today
+  const deferred = ofRide * rides.filter(({ day }) => isAhead(day)).length + (isAhead(lastDay) ? line.net - ofRide * rides.length : 0)
+  return [...credit('passes', { ...line, net: line.net - deferred }), { role: 'deferred_passes', rate, amount: -deferred }]
+}
+
+/** An order's fees are rounded once. */
+const feePostings = ({ sales, view }) => [...sales].flatMap(([id, { feeRate }]) =>
+  credit('fees', lineOf(feeRate, sum(view.money.history.filter(({ what, order_id: order }) => what === 'fee' && order === id), ({ total }) => total.amount))))
+
+/** The lines of what an import brought. The former system has declared their tax. */
+export function openingLines({ importedOn, reference, cardPrice, sales }) {
+  if (importedOn === undefined) return []
+  const { feeRate, items } = sales.get(reference)
+  return items ? [...items.values()].flat().flatMap(({ lines }) => lines) : [lineOf(feeRate, cardPrice)]
+}
+
+/** [{reference, role, rate, amount}], where a credit is negative. */
+export const expectedPostings = (world) => [...world.bookings.values()].flatMap((booking) => [
+  ...ticketPostings(world, booking), ...passPostings(world, booking), ...feePostings(booking),
+  ...openingLines(booking).map(({ rate, tax }) => ({ role: 'tax', rate, amount: tax })),
+].map((posting) => ({ ...posting, reference: booking.view.reference })))
