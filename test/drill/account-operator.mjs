@@ -5,11 +5,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Clock, day, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Agency, agencySettings, stationCodes } from './agency-office.mjs'
 import { departureOn, order } from './client.mjs'
+import { csvRows } from './csv-rows.mjs'
 import { newFolder, Server } from './server.mjs'
+import { unzip } from './zip-reader.mjs'
 
 export const password = 'drill-password-1'
 export const [from, to] = [stationCodes(0), stationCodes(4)]
 export const price = 20_000
+export const scheme = { enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 60, percent: 50 }], minimum: 0, claim_days: 90, excused_causes: ['weather'], ignore_announced: false, pass_shares: [] }
+
+export const balanceOf = (postings, role) => postings.reduce((sum, each) => sum + (each.role === role ? each.amount : 0), 0)
 
 export async function poll(read, isFinal = Boolean) {
   const deadline = Date.now() + 30_000
@@ -24,6 +29,7 @@ export class Operator {
   clock = new Clock(new Date(Date.now() + 62 * day).toISOString().slice(0, 8) + '10T02:00:00Z')
   tokens = {}
   travellers = 0
+  firstMonth = this.clock.date().slice(0, 7)
 
   constructor(inbox) {
     this.server = new Server(join(this.folder, 'data'), ...agencySettings, ...inbox.flags())
@@ -67,6 +73,17 @@ export class Operator {
   sell = async (kiosk, ahead) => (await this.pay(kiosk, await this.hold(kiosk, ahead))).body
   balance = async (kiosk) => (await this.must(kiosk, 'GET', 'admin/counter/account')).balance.amount
   statement = (kiosk, query = '') => this.call(kiosk, 'GET', `admin/counter/account/statement${query}`)
+
+  /** The postings of all months so far, each with its debit in minor units as `amount`. */
+  async postings() {
+    const rows = []
+    for (const month = new Date(this.firstMonth); month <= new Date(this.clock.date()); month.setUTCMonth(month.getUTCMonth() + 1)) {
+      const { bytes, status, text } = await this.call('head', 'GET', `admin/accounting/months/${month.toISOString().slice(0, 7)}/export.zip`)
+      if (status !== 200) throw new Error(text)
+      rows.push(...csvRows(unzip(bytes)['postings.csv']))
+    }
+    return rows.map((row) => ({ ...row, amount: Math.round(100 * (row.debit - row.credit)) }))
+  }
 
   /** Reading the resellers credits what is due, also to other agency users. */
   async funds(user) {

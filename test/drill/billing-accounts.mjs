@@ -1,6 +1,6 @@
-// A school that buys at the counter on account, over three months.
-import { day } from '../compat/lib/clock.mjs'
-import { from, Operator, poll, price, to } from './account-operator.mjs'
+// A school that buys at the counter on account, over five months.
+import { day, hour } from '../compat/lib/clock.mjs'
+import { balanceOf, from, Operator, poll, price, scheme, to } from './account-operator.mjs'
 import { stationCodes } from './agency-office.mjs'
 import { traveller } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
@@ -173,7 +173,31 @@ async function payments(check, school, open) {
   const reversed = await reverse()
   check('a payment is reversed once, even beyond the limit', reversed.payments[0].reversed && state(reversed) === `${open},${open},${-open}`, JSON.stringify(reversed))
   await school.pay(open + 500, 'Too much')
+  const postings = await school.operator.postings()
+  const books = ['receivables', 'bank'].map((role) => balanceOf(postings, role)).join()
+  check("the books have the account's balance, and what the bank got", books === `-500,${open + 500}`, books)
   check('credit can be paid back', state((await school.pay(-500, 'Paid back')).body) === '0,0,0')
+}
+
+// The train was late a month ago.
+async function lateCompensation(check, operator, school, { kept }) {
+  await operator.must('head', 'PUT', `admin/departures/${kept.legs[0].departure_id}/cause`, { cause: 'technical' })
+  await operator.must('head', 'PUT', `admin/bookings/${kept.order_id}/compensation`, { due: price / 2 })
+  const { due } = await operator.must('head', 'GET', `admin/counter/orders/${kept.order_id}/cash`)
+  check('compensation goes to the account, weeks later too', due.amount === 0 && (await school.owes()) === -price / 2, await school.owes())
+  await operator.restart(() => operator.clock.advance(31 * day))
+  const [note] = await school.issue()
+  const row = await listed(operator, note)
+  check('and is on the credit note of its month', note.total.amount === -price / 2 && row.tax.amount === taxOf(price / 2, 7), JSON.stringify(row))
+}
+
+async function creditIsSetOff(check, operator, inbox, school) {
+  await operator.must('head', 'PUT', school.path, { ...terms, email: 'new@school.example' })
+  await school.sell(3)
+  await operator.restart(() => operator.clock.advance(31 * day))
+  const [{ total, open }] = await school.issue()
+  const { text } = await inbox.email('new@school.example', 1)
+  check('the next invoice asks only for what the credit leaves', total.amount === price && open.amount === price / 2 && /Amount due: \D*100\.00/.test(text), text)
 }
 
 export async function drill(check) {
@@ -193,8 +217,15 @@ export async function drill(check) {
     await notReceived(check, operator, shift, sold.cash)
     await operator.restart(() => operator.clock.advance(7 * day))
     const issued = await firstInvoice(check, operator, inbox, school, { month, ...sold })
-    await operator.restart(() => operator.clock.advance(31 * day))
+    await operator.must('head', 'PUT', 'admin/compensation/scheme', scheme)
+    await operator.restart(() => operator.clock.advance(5 * day + 12 * hour))
+    const late = `admin/departures/${sold.kept.legs[0].departure_id}`
+    await operator.must('head', 'POST', `${late}/delay`, { minutes: 90 })
+    await operator.must('head', 'PUT', `${late}/cause`, { cause: 'weather' })
+    await operator.restart(() => operator.clock.advance(26 * day))
     await payments(check, school, await creditNote(check, operator, school, issued))
+    await lateCompensation(check, operator, school, sold)
+    await creditIsSetOff(check, operator, inbox, school)
     await operator.stop()
     const { clean, out } = operator.server.verify()
     check('the journals verify', clean, out)

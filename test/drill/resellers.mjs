@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
-import { from, Operator, password, poll, price, to } from './account-operator.mjs'
+import { balanceOf, Operator, password, poll, price, scheme } from './account-operator.mjs'
 import { stationCodes, Terminal } from './agency-office.mjs'
 import { traveller } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
@@ -277,6 +277,16 @@ async function accounting(check, operator) {
   check('the accounts show sales on account apart from cash', split.length > 1 && amounts(split, 'agency_funds') === amounts(plain, 'counter') && amounts(split, 'counter') === split.map(() => '0/0').join(), JSON.stringify(split))
 }
 
+async function receivables(check, operator) {
+  await operator.must('head', 'POST', 'admin/agency/members/publisher/funds', { kind: 'correction', amount: '-0.0049', remark: 'Rounding' })
+  await operator.must('head', 'POST', 'admin/agency/members/publisher/funds', { kind: 'deduction', amount: '-0.0049', remark: 'Rounding' })
+  const postings = await operator.postings()
+  const { members } = await operator.must('head', 'GET', 'admin/agency/members')
+  const owed = Math.round(-100 * members.reduce((sum, { balance, held }) => sum + Number(balance) + Number(held), 0))
+  const roles = ['receivables', 'commission', 'service_fees', 'adjustments'].map((role) => balanceOf(postings, role))
+  check("receivables are minus the accounts' balances, also with fractions of a cent", roles[0] === owed && roles[1] > 0 && roles[2] < 0 && roles[3] === -1, `${owed} ${roles}`)
+}
+
 /** Returns the sale that keeps the kiosk from being deleted. */
 async function openSale(check, operator) {
   await operator.addKiosk('closing', { commission_rate: 0, credit_limit: 0, company: 'Closing Kiosk' })
@@ -322,7 +332,6 @@ async function deletedPayer(check, operator, { order_id: id }) {
 async function refundsAndStatements(check, operator) {
   await operator.addKiosk('harbour', { commission_rate: 750, credit_limit: 1_000_000, company: 'Harbour Kiosk' })
   await operator.must('head', 'POST', 'admin/agency/members/harbour/funds', { kind: 'recharge', amount: '500', remark: '=Deposit' })
-  const scheme = { enabled: true, automatic: false, measured_at: 'arrival', bands: [{ minutes: 60, percent: 50 }], minimum: 0, claim_days: 90, excused_causes: ['weather'], ignore_announced: false, pass_shares: [] }
   await operator.must('head', 'PUT', 'admin/compensation/scheme', scheme)
   const agent = new Terminal(operator.folder, await operator.agency.newTerminal('A1'), operator.server.port)
   const { env } = process
@@ -393,6 +402,7 @@ export async function drill(check) {
     await refundsAndStatements(check, operator)
     await accounting(check, operator)
     await deletedPayer(check, operator, lastSale)
+    await receivables(check, operator)
     if (!operator.server.database) await crashes(check, operator)
     await operator.stop()
     const { clean, out } = operator.server.verify()

@@ -15,6 +15,7 @@
 #include "platform/base/order_reference.h"
 #include "retail/documents/included_taxes.h"
 #include "sales/read_model/order_view.h"
+#include "server/common/earlier_orders.h"
 #include "server/v1/invoice_lines.h"
 
 namespace chepiao::api::resellers {
@@ -58,7 +59,7 @@ class booking_past {
  private:
   // Nothing if it had no tickets yet.
   std::optional<order_view> order_at(stored_order const& stored, instant at) const {
-    auto order = view_of(stored);
+    auto order = with_earlier_tax(view_of(stored), c_.earlier_rates, c_.schedule);
     for (auto const& each : timelines_.at(stored.order)) {
       if (each.at <= at) continue;
       using enum timeline_kind;

@@ -81,7 +81,8 @@ result<contract::BillingAccount> add_billing_account(request_context const& c,
 
 result<contract::BillingAccount> edit_billing_account(request_context const& c,
                                                       contract::BillingTerms const& body) {
-  auto const account = TRY(with_billing_terms(c, TRY(billing_account_in_path(c)), body));
+  auto const known = TRY(billing_account_in_path(c));
+  auto const account = TRY(with_billing_terms(c, known, body));
   TRY(agency::update_billing_account(*c.agencies, account));
   return saved_billing_account(c, account);
 }

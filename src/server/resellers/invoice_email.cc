@@ -13,14 +13,16 @@ namespace {
 
 using outbound::block_style;
 
-outbound::email_block payment_details(paper_invoice const& invoice, translator const& t) {
+outbound::email_block payment_details(paper_invoice const& invoice,
+                                      minor_units open,
+                                      translator const& t) {
   auto const& [due, reference, to] = invoice.unpaid.value();
   auto out = outbound::email_block{.style = block_style::card,
                                    .text = t("invoice.title") + " " + invoice.number};
   auto const add = [&](std::string label, std::string value) {
     if (!value.empty()) out.rows.push_back({std::move(label), std::move(value)});
   };
-  add(t("invoice.payable"), local_money(invoice.gross(), invoice.money, invoice.in));
+  add(t("invoice.payable"), local_money(open, invoice.money, invoice.in));
   add(t("invoice.due"), numeric_date(due, invoice.in));
   add(is_iban(to.iban) ? t("invoice.iban") : t("invoice.account"), printed_account(to.iban));
   add(t("invoice.bic"), to.bic);
@@ -31,7 +33,7 @@ outbound::email_block payment_details(paper_invoice const& invoice, translator c
 
 }  // namespace
 
-outbound::letter invoice_email(paper_invoice const& invoice, std::string to) {
+outbound::letter invoice_email(paper_invoice const& invoice, minor_units open, std::string to) {
   auto const t = translator{invoice.in};
   auto const is_invoice = invoice.what == paper_invoice::kind::invoice;
   auto const values = text_map{{"number", invoice.number},
@@ -46,8 +48,13 @@ outbound::letter invoice_email(paper_invoice const& invoice, std::string to) {
       .blocks = {{.text = t("email.greeting")},
                  {.text = is_invoice ? t("email.monthly.intro", values)
                                      : t("email.monthly.credit_intro", values)}}};
-  if (is_invoice && invoice.gross() > minor_units{}) {
-    content.blocks.push_back(payment_details(invoice, t));
+  if (is_invoice && open < invoice.gross()) {
+    content.blocks.push_back({.text = t("email.monthly.set_off",
+                                        {{"total", values.at("amount")},
+                                         {"open", local_money(open, invoice.money, invoice.in)}})});
+  }
+  if (open > minor_units{}) {
+    content.blocks.push_back(payment_details(invoice, open, t));
     content.blocks.push_back({.text = t("email.monthly.pay")});
   }
   auto out = outbound::letter{.to = std::move(to),

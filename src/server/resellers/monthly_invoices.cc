@@ -16,6 +16,7 @@
 #include "server/console/orders/order_json.h"
 #include "server/resellers/billed_lines.h"
 #include "server/resellers/invoice_email.h"
+#include "server/resellers/open_invoices.h"
 #include "server/v1/invoice_issuer.h"
 
 namespace chepiao::api::resellers {
@@ -118,10 +119,16 @@ result<std::optional<paper_invoice>> stored_monthly_invoice(request_context cons
 // Whether it is queued. Staff see if it is not, and can send the file themselves.
 result<bool> email_invoice(request_context const& c,
                            paper_invoice const& invoice,
+                           billed_month const& month,
                            std::string const& to) {
   if (c.mail == nullptr || to.empty()) return false;
+  auto months = billed_months(c, month.account);
+  months.push_back(month);
+  auto const payments = c.agencies->back.file.read(
+      [&](sql::connection& db) { return offices::billing_payments_of(db, month.account); });
+  auto const open = open_invoices(months, payments).back().open;
   auto const posted = await_result<void>(
-      [&](auto done) { c.mail->post(invoice_email(invoice, to), std::move(done)); });
+      [&](auto done) { c.mail->post(invoice_email(invoice, open, to), std::move(done)); });
   if (posted) return true;
   if (is_temporary(posted.error().code)) return std::unexpected{posted.error()};
   report_failure("emailing invoice " + invoice.number,
@@ -140,7 +147,7 @@ result<billed_month> invoice_month(request_context const& c,
     row.issued_on = parse_service_day(invoice->date).value();
     row.due_on = invoice->unpaid.value().due;
     row.total = is_credit ? minor_units{} - invoice->gross() : invoice->gross();
-    row.is_emailed = TRY(email_invoice(c, *invoice, account.to.email));
+    row.is_emailed = TRY(email_invoice(c, *invoice, row, account.to.email));
   }
   return c.agencies->back.file.write(
       [&](sql::connection& db, offices::records&) -> result<billed_month> {
