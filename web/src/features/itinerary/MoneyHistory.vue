@@ -16,9 +16,12 @@ const hasDiscounts = computed(() => booking.orders.some(({ promo_code, tickets }
 
 const { t } = useI18n()
 
+const billedTo = (orderId: string | undefined) => money.value.on_account?.find(({ order_id }) => order_id === orderId)?.name
+
 // A fee follows the refund that it was deducted from, or the payment that included it.
 function labelOf(index: number): string {
-  const { what, at, order_id, total } = money.value.history[index]!
+  const { what, at, method, order_id, total } = money.value.history[index]!
+  if (what === 'paid' && method === 'counter' && billedTo(order_id)) return t('order.onAccount')
   const before = money.value.history[index - 1]
   const isPart = what === 'fee' && total.amount >= 0 && before?.at === at && before.order_id === order_id && before.what !== 'fee'
   return isPart ? t(`order.${hasDiscounts.value ? 'feeOrDiscountOf' : 'feeOf'}.${before.what}`) : moneyLineName({ what, total })
@@ -27,7 +30,8 @@ function labelOf(index: number): string {
 function sourceOf(method: string, orderId: string | undefined, at: string): string {
   if (method !== 'counter') return t(`statement.methods.${method}`)
   const { reseller } = money.value
-  if (reseller?.order_ids.includes(orderId ?? '')) return reseller.name
+  const payer = billedTo(orderId) ?? (reseller?.order_ids.includes(orderId ?? '') ? reseller.name : undefined)
+  if (payer) return payer
   return t(fundsPaidAt?.some((each) => Math.abs(Date.parse(each) - Date.parse(at)) < 1000) ? 'order.refundTo.agency' : 'statement.methods.counter')
 }
 </script>

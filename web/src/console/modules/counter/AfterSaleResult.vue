@@ -2,7 +2,7 @@
 // The end of a refund or change: the money to hand back, the printout, and the way out of the dialog.
 import { computed, onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
 import type { Money } from '@/api/types'
-import { agencyFunds, shareName, type RefundShare } from '@/features/order/refundShare'
+import { agencyFunds, onAccount, shareName, type RefundShare } from '@/features/order/refundShare'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -22,7 +22,7 @@ const hasPaidOut = computed(() => result.cash_paid_out.amount > 0 || result.tend
 const due = computed(() => amountsText(result.cash_due, result.tenders_due))
 const access = useAccessStore()
 // The operator pays a reseller back, and the reseller its passenger.
-const automaticShares = computed(() => shares?.filter((each) => !each.tender || (each.tender.code === agencyFunds && !access.isReseller)))
+const automaticShares = computed(() => shares?.filter((each) => !each.tender || each.tender.code === onAccount || (each.tender.code === agencyFunds && !access.isReseller)))
 
 onMounted(() => done.value?.$el.focus())
 </script>
@@ -41,7 +41,7 @@ onMounted(() => done.value?.$el.focus())
       <span class="text-3xl font-semibold text-rail-deep" :data-amount="`back-${tender.code}`">{{ money(amount) }}</span>
     </p>
     <p v-for="(share, index) in automaticShares" :key="index" class="flex items-baseline justify-between gap-4">
-      <span>{{ reseller && share.tender ? $t('c.resellers.collectsAt', { name: reseller }) : $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
+      <span>{{ reseller && share.tender?.code === agencyFunds ? $t('c.resellers.collectsAt', { name: reseller }) : $t('c.counter.backByItself', { source: shareName(share, $t) }) }}</span>
       <span class="font-semibold">{{ money(share.amount) }}</span>
     </p>
     <p v-if="alreadyDue && hasPaidOut && !due" class="text-muted">{{ $t('c.counter.includesDue', { amount: alreadyDue }) }}</p>

@@ -29,6 +29,7 @@ const sentences = computed(() => {
     status === 'TICKETED' && replaced.size > 0 && t('c.counter.notice.replaced', { trains: [...replaced].join(', ') }),
     status === 'TICKETED' && changed.some((ticket) => isReissued(booking, ticket)) && t('c.counter.notice.reissued'),
     unpaid?.replaces && unpaid.hold_expires_at && t('c.counter.notice.unpaidChange', { time: format.dateTime(unpaid.hold_expires_at) }),
+    ...[...new Set(booking.money.on_account?.map(({ name }) => name))].map((name) => t('c.billingAccounts.counter.notice', { name })),
     used > 0 && t('c.counter.notice.used', used),
   ].flatMap((sentence) => sentence || [])
 })

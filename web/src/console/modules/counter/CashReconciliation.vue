@@ -24,7 +24,7 @@ const list = useList({
 })
 const columns = computed((): Column<CashDay>[] => [
   { id: 'day', header: t('c.counter.reconciliation.day'), text: (row) => dayText(row.day, 'long') },
-  { id: 'ledger', header: t('c.counter.reconciliation.ledger'), text: (row) => money(row.ledger), numeric: true },
+  { id: 'ledger', header: t('c.counter.reconciliation.ledger'), text: (row) => money({ ...row.ledger, amount: row.ledger.amount - row.agency_fares.amount }), numeric: true },
   { id: 'in_shifts', header: t('c.counter.reconciliation.inShifts'), text: (row) => money(row.in_shifts), numeric: true, secondary: true },
   ...(list.rows?.some((row) => row.agency_fares.amount)
     ? [{ id: 'agency_fares', header: t('c.counter.reconciliation.agencyFares'), text: (row: CashDay) => money(row.agency_fares), numeric: true, secondary: true }]

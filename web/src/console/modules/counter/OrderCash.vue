@@ -65,7 +65,7 @@ function closeVoucher(): void {
   void cash.reload()
 }
 
-defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length || cash.data?.reseller)), reseller })
+defineExpose({ hasReceipt: computed(() => Boolean(cash.data?.movements.length || cash.data?.reseller || props.booking.money.on_account)), reseller })
 </script>
 
 <template>

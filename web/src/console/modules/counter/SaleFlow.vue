@@ -25,7 +25,7 @@ const { catalog } = defineProps<{ catalog?: Schemas['Products'] }>()
 // The page stays open all day, during which products and their prices can change.
 const emit = defineEmits<{ reloadCatalog: []; settled: [] }>()
 
-const sale = useSessionStorage<{ orderId?: string; tendered?: number; change?: Money; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
+const sale = useSessionStorage<{ orderId?: string; tendered?: number; change?: Money; chargedTo?: string; isSettled?: boolean }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
 const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
 const form = useTemplateRef<{ isBusy: boolean }>('form')
@@ -87,8 +87,8 @@ defineExpose({ reset, isUnfinished })
       </PageSection>
       <PageSection :heading="$t('c.counter.payment')">
         <HeldSeatNotice v-for="ticket in data.tickets" :key="ticket.ticket_id" :ticket="ticket" text-key="c.counter.seatAway" class="mb-4" />
-        <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="(tendered, change) => Object.assign(sale, { tendered, change })" @changed="changed" />
-        <SaleResult v-else :order="data" :tendered="sale.tendered" :change="sale.change" :just-paid="justPaid" @next="reset()" />
+        <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="(tendered, change, chargedTo) => Object.assign(sale, { tendered, change, chargedTo })" @changed="changed" />
+        <SaleResult v-else :order="data" :tendered="sale.tendered" :change="sale.change" :charged-to="sale.chargedTo" :just-paid="justPaid" @next="reset()" />
       </PageSection>
     </div>
   </AsyncContent>

@@ -15,7 +15,7 @@ import { ignoreHeldEnter, useShortcuts } from './useShortcuts'
 import VoidDialog from './VoidDialog.vue'
 import VoucherHandover from './VoucherHandover.vue'
 
-const props = defineProps<{ order: Order; tendered?: number; change?: Money; justPaid: boolean }>()
+const props = defineProps<{ order: Order; tendered?: number; change?: Money; chargedTo?: string; justPaid: boolean }>()
 defineEmits<{ next: [] }>()
 
 const { autoPrint } = usePrintSettings()
@@ -37,7 +37,8 @@ onMounted(() => {
 <template>
   <div class="space-y-3" @keydown="ignoreHeldEnter">
     <template v-if="order.status === 'TICKETED'">
-      <UiNotice tone="good">
+      <UiNotice v-if="chargedTo" tone="good">{{ $t('c.billingAccounts.counter.sold', { amount: money(rest), name: chargedTo }) }}</UiNotice>
+      <UiNotice v-else tone="good">
         {{ order.paid_by_voucher ? $t('c.counter.voucher.sold', { voucher: money(order.paid_by_voucher), rest: money(rest) }) : $t(order.card ? 'c.counter.card.sold' : 'c.counter.sold', { amount: money(order.total) }) }}
       </UiNotice>
       <p v-if="tendered !== undefined && change" class="flex items-baseline justify-between gap-4">

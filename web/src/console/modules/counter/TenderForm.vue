@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// Takes vouchers and one or several tenders for a held order, or cancels the hold.
-import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue'
+// Takes vouchers and one or several tenders for a held order, charges it to an account, or cancels the hold.
+import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Money, Order } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
@@ -13,6 +13,8 @@ import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import FormField from '../../ui/FormField.vue'
 import MoneyField from '../../ui/MoneyField.vue'
+import { billingApi, type ChargeableAccount } from '../billingAccounts/api'
+import ChargeChoice from '../billingAccounts/ChargeChoice.vue'
 import { counterApi } from './api'
 import KeyHint from './KeyHint.vue'
 import TenderChoice from './TenderChoice.vue'
@@ -23,8 +25,8 @@ import { ignoreHeldEnter, isPlainEnter } from './useShortcuts'
 import { useUnseenAmount } from './useUnseenAmount'
 
 const props = defineProps<{ order: Order }>()
-// `tender` comes before the request, so that the cash tendered, if any, can outlive a reload.
-const emit = defineEmits<{ tender: [amount: number | undefined, change: Money]; changed: [order: Order] }>()
+// `tender` comes before the request, so that the cash tendered or the account's name can outlive a reload.
+const emit = defineEmits<{ tender: [amount: number | undefined, change: Money, chargedTo?: string]; changed: [order: Order] }>()
 
 const { t } = useI18n()
 const root = useTemplateRef('root')
@@ -119,8 +121,20 @@ function removePart(index: number) {
   focus()
 }
 
+// While an account is chosen, nothing takes cash.
+const account = ref<ChargeableAccount>()
+const mayCharge = computed(() => takesVoucher.value && !isDueUnknown.value && !props.order.waits_for)
+const chargeChoice = useTemplateRef('chargeChoice')
+watch(mayCharge, () => (account.value = undefined))
+
+function charge({ number, name }: ChargeableAccount) {
+  emit('tender', undefined, { ...due.value, amount: 0 }, name)
+  void run((id) => billingApi.charge(id, number))
+}
+
 function pay() {
   if (isDueUnknown.value) return void run(redeem)
+  if (account.value) return charge(account.value)
   tried.value = 'pay'
   if (payError.value) return focus()
   emit('tender', isCash.value ? rest.value + change.value : undefined, { ...due.value, amount: change.value })
@@ -132,7 +146,7 @@ onMounted(focus)
 </script>
 
 <template>
-  <form ref="root" class="space-y-3" novalidate :data-unseen="isUnseen || undefined" @submit.prevent="pay" @keydown.capture="guardEnter" @keydown="ignoreHeldEnter" @keydown.esc.prevent="run(counterApi.cancel)" @keydown.f6.prevent="split" @keydown.f7.prevent="askVoucher">
+  <form ref="root" class="space-y-3" novalidate :data-unseen="isUnseen || undefined" @submit.prevent="pay" @keydown.capture="guardEnter" @keydown="ignoreHeldEnter" @keydown.esc.prevent="run(counterApi.cancel)" @keydown.f1.prevent="chargeChoice?.open()" @keydown.f6.prevent="split" @keydown.f7.prevent="askVoucher">
     <p v-if="order.paid_by_voucher" class="flex items-baseline justify-between gap-4">
       <span class="text-muted">{{ pt('voucher.paid') }}</span>
       <span class="font-semibold" data-amount="voucher">{{ money(order.paid_by_voucher) }}</span>
@@ -167,10 +181,11 @@ onMounted(focus)
       <UiButton :disabled="!code.trim()" @click="run(redeem)">{{ pt('voucher.apply') }}</UiButton>
     </div>
     <UiButton v-else-if="takesVoucher && store.settings?.vouchers" class="w-full" aria-keyshortcuts="F7" @click="askVoucher">{{ $t('c.counter.voucher.take') }} <KeyHint name="F7" /></UiButton>
+    <ChargeChoice v-if="mayCharge" ref="chargeChoice" v-model="account" @confirm="pay" />
     <UiProblem :problem="request.problem" :retry="request.reload" />
     <UiProblem :problem="problem" />
     <div class="flex flex-wrap gap-2 *:flex-1">
-      <UiButton type="submit" variant="primary" :aria-busy="pending">{{ $t(isDueUnknown && !pending ? 'common.retry' : isCash ? 'c.counter.takeCash' : 'c.counter.tender.confirm') }} <KeyHint name="Enter" /></UiButton>
+      <UiButton v-if="!account" type="submit" variant="primary" :aria-busy="pending">{{ $t(isDueUnknown && !pending ? 'common.retry' : isCash ? 'c.counter.takeCash' : 'c.counter.tender.confirm') }} <KeyHint name="Enter" /></UiButton>
       <UiButton aria-keyshortcuts="Escape" @click="run(counterApi.cancel)">{{ $t('c.counter.cancelHold') }} <KeyHint name="Esc" /></UiButton>
     </div>
     <p v-if="order.tickets.length" class="text-sm text-muted">{{ $t('c.counter.heldFor', { time: timeLeft }) }}</p>

@@ -274,7 +274,7 @@ export default {
     ledger: 'Cash',
     inShifts: 'In shifts',
     outside: 'Outside shifts',
-    agencyFares: 'Agency fares',
+    agencyFares: 'On account, not cash',
     agrees: 'Reconciled',
     open: 'Day not closed',
     short: 'Cash is missing',

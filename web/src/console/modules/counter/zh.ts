@@ -272,7 +272,7 @@ export default {
     ledger: '账簿现金',
     inShifts: '当班期间',
     outside: '未开班时',
-    agencyFares: '代理预付票款',
+    agencyFares: '记账票款（非现金）',
     agrees: '一致',
     open: '尚未日结',
     short: '有短款',

@@ -21,7 +21,7 @@ const routes = {
 </script>
 
 <template>
-  <UiButton v-if="booking.money.paid.amount && access.may('issueAnyInvoices')" @click="isOpen = true">{{ $t('invoice.invoice') }}</UiButton>
+  <UiButton v-if="booking.money.paid.amount && !booking.money.on_account && access.may('issueAnyInvoices')" @click="isOpen = true">{{ $t('invoice.invoice') }}</UiButton>
   <InvoiceDialog v-if="isOpen" :booking-id="booking.booking_id" :reference="booking.reference" :routes="routes" @close="isOpen = false">
     <PassengerLanguageSelect />
   </InvoiceDialog>

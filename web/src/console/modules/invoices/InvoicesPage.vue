@@ -10,6 +10,7 @@ import { useList } from '../../composables/useList'
 import type { Column } from '../../ui/column'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import DataTable from '../../ui/DataTable.vue'
+import { billingApi } from '../billingAccounts/api'
 import OrderLink from '../finance/OrderLink.vue'
 import { invoiceApi } from './api'
 
@@ -22,7 +23,7 @@ const list = useList({
     return { rows: invoices, next: next_cursor }
   },
 })
-const download = useAsyncAction(async ({ order_id, number }: Invoice) => saveFile(await invoiceApi.pdf(order_id, number), `${number}.pdf`))
+const download = useAsyncAction(async ({ order_id, number, month }: Invoice) => (month ? billingApi.saveInvoice(number, 'pdf') : saveFile(await invoiceApi.pdf(order_id, number), `${number}.pdf`)))
 const signed = (row: Invoice, field: 'tax' | 'total'): string => money(row.kind === 'invoice' ? row[field] : { ...row[field], amount: 0 - row[field].amount })
 const columns = computed((): Column<Invoice>[] => [
   { id: 'number', header: t('c.invoices.number') },
@@ -42,7 +43,10 @@ const columns = computed((): Column<Invoice>[] => [
         <button type="button" class="link whitespace-nowrap" :aria-label="`${row.number} PDF`" @click="download.run(row)">{{ row.number }}</button>
         <span class="block text-sm text-muted">{{ t(`invoice.${row.kind}`) }}</span>
       </template>
-      <template #booking="{ row }"><OrderLink :id="row.order_id" :reference="row.booking_reference" /></template>
+      <template #booking="{ row }">
+        <template v-if="row.month">{{ t('c.invoices.monthly', { month: row.month }) }}</template>
+        <OrderLink v-else :id="row.order_id" :reference="row.booking_reference" />
+      </template>
     </DataTable>
   </ConsolePage>
 </template>

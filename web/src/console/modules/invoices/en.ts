@@ -7,6 +7,7 @@ export default {
   date: 'Date',
   buyer: 'Buyer',
   booking: 'Booking',
+  monthly: 'All of {month}',
   tax: 'Tax',
   total: 'Total',
   empty: 'No invoices yet',

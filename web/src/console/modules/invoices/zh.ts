@@ -5,6 +5,7 @@ export default {
   date: '开票日期',
   buyer: '发票抬头',
   booking: '预订',
+  monthly: '{month} 月结',
   tax: '税额',
   total: '金额',
   empty: '还没有发票',

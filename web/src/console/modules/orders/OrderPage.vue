@@ -44,6 +44,7 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
   >
     <template v-if="booking.data" #tags>
       <OrderStatusTag :status="bookingStatus(booking.data)" />
+      <StatusTag v-if="booking.data.former_reference" tone="neutral">{{ $t('c.orders.imported', { reference: booking.data.former_reference }) }}</StatusTag>
       <StatusTag v-if="allTickets(booking.data).some(({ test }) => test) || booking.data.orders[0]?.card?.test" tone="warn">{{ $t('c.orders.test') }}</StatusTag>
     </template>
     <template v-if="booking.data" #actions>
@@ -58,14 +59,14 @@ const timeline = access.may('getOrderTimeline') ? useResource((signal) => orders
           <BookingJourneys :booking="data" @open="step = $event" />
           <LateJourneys v-if="access.may('getAnyCompensation')" :booking="data" as-staff :read-only="!access.may('claimAnyCompensation')" @claimed="version++" />
           <OrderTickets v-if="allTickets(data).length" :booking="data" @changed="version++" />
-          <OrderPayments v-if="timeline?.data" :entries="timeline.data.entries" :reseller="cash?.reseller?.name" />
+          <OrderPayments v-if="timeline?.data" :booking="data" :entries="timeline.data.entries" :reseller="cash?.reseller?.name" />
           <OrderCash ref="cash" :booking="data" @paid-out="version++" @corrected="version++" />
           <OrderNotes v-if="access.may('listOrderNotes')" :order-id="data.booking_id" />
         </div>
         <div class="min-w-0 space-y-4">
           <OrderSummary :booking="data" :timeline="timeline?.data" @changed="version++" />
           <BookingHistory :booking="data" :entries="timeline?.data?.entries" />
-          <OrderTimeline v-if="timeline" :timeline="timeline" :reseller="cash?.reseller?.name" :references="data.orders.map(({ reference }) => reference)" />
+          <OrderTimeline v-if="timeline" :booking="data" :timeline="timeline" :reseller="cash?.reseller?.name" :references="data.orders.map(({ reference }) => reference)" />
         </div>
       </div>
       <AfterSaleDialogs v-model="step" :booking="data" :is-stale="booking.pending" @changed="version++" />

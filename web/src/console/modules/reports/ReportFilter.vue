@@ -9,7 +9,7 @@ import FormField from '../../ui/FormField.vue'
 import type { Filter } from './reportKinds'
 
 const channels = ['web', 'counter', 'agency']
-const realMethods = ['counter', 'counter_tenders', 'alipay', 'wechat_pay', 'stripe', 'balance', 'voucher', 'agency_prepaid']
+const realMethods = ['counter', 'counter_tenders', 'alipay', 'wechat_pay', 'stripe', 'balance', 'voucher', 'agency_prepaid', 'on_account']
 
 const { name } = defineProps<{ name: Filter }>()
 const value = defineModel<string>({ required: true })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The monthly statement of the account with this `name`, or else of the user's own.
+// The monthly statement of a reseller or a billing account, without the `hidden` totals.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Schemas } from '@/api/types'
@@ -16,22 +16,22 @@ import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import FormField from '../../ui/FormField.vue'
 import PageSection from '../../ui/PageSection.vue'
-import { resellerApi, type FileFormat } from './api'
+import type { FileFormat, StatementSource } from './api'
 
-const { name } = defineProps<{ name?: string }>()
+const { source, hidden = [] } = defineProps<{ source: StatementSource; hidden?: string[] }>()
 
 const { t } = useI18n()
 const format = useFormat()
 const state = useUrlState({ month: '' })
-const statement = useResource((signal) => resellerApi.statement(name, state.month, signal), { watch: () => state.month })
+const statement = useResource((signal) => source.load(state.month, signal), { watch: () => state.month })
 const month = computed({
   get: () => state.month || (statement.data?.month ?? ''),
   set: (typed) => /^\d{4}-\d\d$/.test(typed) && (state.month = typed),
 })
-const { run: save, problem } = useAsyncAction((kind: FileFormat) => resellerApi.saveStatement(name, month.value, kind))
+const { run: save, problem } = useAsyncAction((kind: FileFormat) => source.save(month.value, kind))
 
 const files = [['csv', 'CSV'], ['xlsx', 'Excel'], ['pdf', 'PDF']] as const
-const totals = ['opening', 'sales', 'refunds', 'commission', 'payments', 'other', 'closing'] as const
+const totals = (['opening', 'sales', 'refunds', 'commission', 'payments', 'other', 'closing'] as const).filter((total) => !hidden.includes(total))
 const columns = computed((): Column<Schemas['AccountStatement']['lines'][number]>[] => [
   { id: 'at', header: t('c.resellers.time'), text: (row) => format.dateTime(row.at) },
   { id: 'item', header: t('c.resellers.item'), text: (row) => t(`c.resellers.totals.${row.item}`) },

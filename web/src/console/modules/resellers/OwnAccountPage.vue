@@ -7,7 +7,7 @@ import ConsolePage from '../../ui/ConsolePage.vue'
 import TabView from '../../ui/TabView.vue'
 import AccountStatement from './AccountStatement.vue'
 import AccountTiles from './AccountTiles.vue'
-import { resellerApi } from './api'
+import { ownStatement, resellerApi } from './api'
 import OwedRefunds from './OwedRefunds.vue'
 import OwnSales from './OwnSales.vue'
 
@@ -32,7 +32,7 @@ const state = useUrlState({ tab: 'sales' })
         ]"
       >
         <template #sales><OwnSales /></template>
-        <template #statement><AccountStatement /></template>
+        <template #statement><AccountStatement :source="ownStatement" /></template>
       </TabView>
     </AsyncContent>
   </ConsolePage>

@@ -10,7 +10,7 @@ import { useResource } from '../../composables/useResource'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import AccountStatement from './AccountStatement.vue'
 import AccountTiles from './AccountTiles.vue'
-import { resellerApi } from './api'
+import { resellerApi, resellerStatement } from './api'
 import OwedRefunds from './OwedRefunds.vue'
 import PaymentDialog from './PaymentDialog.vue'
 import TermsDialog from './TermsDialog.vue'
@@ -40,7 +40,7 @@ function saved() {
     <UiProblem :problem="reseller.problem" :retry="reseller.reload" />
     <AccountTiles v-if="reseller.data" :reseller="reseller.data" />
     <OwedRefunds v-if="reseller.data" :reseller="reseller.data" />
-    <AccountStatement ref="statement" :name="name" />
+    <AccountStatement ref="statement" :source="resellerStatement(name)" />
     <TermsDialog v-if="dialog === 'terms'" :reseller="reseller.data" @saved="saved" @close="dialog = undefined" />
     <PaymentDialog v-if="dialog === 'payment' && reseller.data" :reseller="reseller.data" @saved="saved" @close="dialog = undefined" />
   </ConsolePage>

@@ -8,7 +8,6 @@ export type FileFormat = 'csv' | 'xlsx' | 'pdf'
 
 export const percentText = (rate: number): string => `${rate / 100}%`
 
-// Without a name, a statement is the user's own.
 export const resellerApi = {
   list: async (signal: AbortSignal) => (await get('/admin/resellers', { signal })).resellers,
   save: (name: string, body: Schemas['ResellerTerms']) => put('/admin/resellers/{name}', { path: { name }, body }),
@@ -16,12 +15,21 @@ export const resellerApi = {
     post('/admin/agency/members/{name}/funds', { path: { name }, body: { kind: 'recharge', amount, remark }, key }),
   own: (signal: AbortSignal) => get('/admin/counter/account', { signal }),
   sales: (cursor: string, signal: AbortSignal) => get('/admin/counter/account/sales', { query: { cursor }, signal }),
-  statement: (name: string | undefined, month: string, signal: AbortSignal) =>
-    name ? get('/admin/resellers/{name}/statement', { path: { name }, query: { month }, signal }) : get('/admin/counter/account/statement', { query: { month }, signal }),
-  saveStatement(name: string | undefined, month: string, format: FileFormat) {
-    const query = { month, format, lang: locale.value === 'zh' ? ('zh' as const) : ('en' as const) }
-    return name
-      ? download('/admin/resellers/{name}/statement', `statement-${name}-${month}.${format}`, { path: { name }, query })
-      : download('/admin/counter/account/statement', `statement-${month}.${format}`, { query })
-  },
 }
+
+export const fileLanguage = (): 'zh' | 'en' => (locale.value === 'zh' ? 'zh' : 'en')
+
+export interface StatementSource {
+  load: (month: string, signal: AbortSignal) => Promise<Schemas['AccountStatement']>
+  save: (month: string, format: FileFormat) => Promise<void>
+}
+
+export const ownStatement: StatementSource = {
+  load: (month, signal) => get('/admin/counter/account/statement', { query: { month }, signal }),
+  save: (month, format) => download('/admin/counter/account/statement', `statement-${month}.${format}`, { query: { month, format, lang: fileLanguage() } }),
+}
+
+export const resellerStatement = (name: string): StatementSource => ({
+  load: (month, signal) => get('/admin/resellers/{name}/statement', { path: { name }, query: { month }, signal }),
+  save: (month, format) => download('/admin/resellers/{name}/statement', `statement-${name}-${month}.${format}`, { path: { name }, query: { month, format, lang: fileLanguage() } }),
+})
