@@ -248,7 +248,7 @@ parameters:
     name: method
     in: query
     required: false
-    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`.
+    description: A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`.
     schema: {type: string}
   ReportClass:
     name: class
@@ -296,8 +296,8 @@ parameters:
     name: lang
     in: query
     required: false
-    description: The language of a file.
-    schema: {type: string, enum: [zh, en], default: zh, x-empty: absent}
+    description: "The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`."
+    schema: {type: string, enum: [zh, en], x-empty: absent}
   ReportScheduleId:
     name: id
     in: path

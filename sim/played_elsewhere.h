@@ -9,7 +9,7 @@
 // and waiting rooms, and sim/catalog covers catalog versions and operations on the day, and
 // sim/products covers extras, cards, vouchers and promo codes.
 // Refunds of orders that have left the engine need the order store, and are in the walk.
-// So do corrections of tenders, and compensation.
+// So do corrections of tenders, and compensation. Imports are in test/drill/moving-in.mjs.
 // Undoing a check-in is in no simulator, but in test/scenario/on_board.txt.
 
 namespace chepiao::sim {
@@ -49,6 +49,9 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          refund_past_order,
                                          compensate_tickets,
                                          correct_tender,
+                                         hold_opening_booking,
+                                         hold_opening_pass,
+                                         finish_opening,
                                          follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,

@@ -174,8 +174,15 @@ chepiao_library(back_office/compensation
   PUBLIC retail/order_notices
   PRIVATE back_office/departure_board back_office/drivers back_office/order_index back_office/records
   EXTERNAL spdlog::spdlog)
+chepiao_library(back_office/accounting
+  PUBLIC back_office/records back_office/reporting sales/offer
+  PRIVATE back_office/counter retail/documents
+  EXTERNAL spdlog::spdlog)
+chepiao_library(back_office/data_import
+  PUBLIC identity/accounts
+  PRIVATE back_office/voucher_register catalog/feed sales/offer sales/orders sales/read_model)
 chepiao_library(back_office/reports
-  PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents
+  PUBLIC back_office/accounting notify/outbox platform/crypto platform/render back_office/records retail/documents
     sales/live_catalog back_office/reporting
   PRIVATE identity/accounts planning/catalog_versions back_office/order_notes back_office/departure_board
     back_office/counter)
@@ -233,11 +240,12 @@ chepiao_library(server/health
 chepiao_library(server/v1
   PUBLIC back_office/compensation identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE back_office/order_index back_office/order_notes back_office/voucher_register
-    agency/service planning/catalog_versions platform/render retail/order_notices
+    back_office/shop agency/service planning/catalog_versions platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/console
   PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1
-  PRIVATE back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
+  PRIVATE back_office/data_import
+    back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
     back_office/drivers back_office/reports back_office/settings back_office/voucher_register
     agency/service catalog/export platform/render server/health
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
@@ -248,8 +256,12 @@ chepiao_library(server/agency
 chepiao_library(server/resellers
   PUBLIC server/endpoint
   PRIVATE agency/reports agency/service back_office/counter back_office/order_index
-    server/agency server/console
+    back_office/accounting server/agency server/console
   EXTERNAL Boost::json)
+chepiao_library(server/accounting
+  PUBLIC server/endpoint
+  PRIVATE back_office/counter back_office/reports server/console server/resellers
+  EXTERNAL Boost::json PkgConfig::libzip)
 chepiao_library(server/compat12306
   PUBLIC server/middleware
   PRIVATE platform/render
@@ -285,7 +297,7 @@ chepiao_library(server/settings
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/connections
   PUBLIC back_office/records server/offsite server/settings
-  PRIVATE server/endpoint server/health server/storage
+  PRIVATE back_office/shop server/endpoint server/health server/storage
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/jobs
   PUBLIC server/settings
@@ -297,7 +309,7 @@ chepiao_library(server/wiring
     server/connections server/health server/telemetry server/v1
   PRIVATE back_office/dashboard back_office/order_index back_office/order_notes
     back_office/voucher_register server/agency
-    server/console server/jobs server/ops server/resellers
+    server/accounting server/console server/jobs server/ops server/resellers
   EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(server/listeners
   PUBLIC server/grpc server/wiring

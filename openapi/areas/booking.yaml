@@ -382,5 +382,5 @@ schemas:
     required: [reference, email]
     additionalProperties: false
     properties:
-      reference: {type: string, x-unchecked: [required, type], description: "The reference of any order of the booking. Case, spaces and dashes do not matter."}
+      reference: {type: string, x-unchecked: [required, type], description: "The reference of any order of the booking, or its former one if it was imported. Case, spaces and dashes do not matter."}
       email: {type: string, x-unchecked: [required, type], maxLength: 254}

@@ -245,6 +245,7 @@ schemas:
       ticket: {$ref: BoardingTicket}
       name: {type: string, description: "Empty if the ticket has none, or it was erased."}
       reference: {type: string, description: The reference on the ticket.}
+      former_reference: {type: string, description: "Of an imported booking, in the former system."}
       from: {type: integer, description: Index into `stops`.}
       to: {type: integer, description: Index into `stops`.}
       no_show: {type: boolean}

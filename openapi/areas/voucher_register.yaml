@@ -45,7 +45,7 @@ operations:
 schemas:
   RegisterKind:
     type: string
-    enum: [gift_card, credit, goodwill, pass]
+    enum: [gift_card, credit, goodwill, pass, imported]
 
   RegisterSearch:
     type: object

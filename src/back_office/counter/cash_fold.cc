@@ -11,6 +11,7 @@
 #include "back_office/counter/cash_movements.h"
 #include "platform/db/values.h"
 #include "sales/event/agency_payment.h"
+#include "sales/event/opening_payment.h"
 
 namespace chepiao {
 namespace {
@@ -104,6 +105,7 @@ class cash_fold final : public reporting_fold {
       add_agency_fare(at, e.money, e.amount);
     } else if (e.method == payment_method::counter) {
       fill(add_payment_, to_text(e.payment), e.money, true, to_text(e.order), e.tender.code).run();
+      if (is_opening_payment(e.payment)) return;  // only its refunds come out of a drawer
       add_tender(e.tender);
       add({.at = at,
            .staff = e.staff,

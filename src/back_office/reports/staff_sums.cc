@@ -35,7 +35,7 @@ void staff_sums::apply(std::uint64_t seq, service_day day, record const& entry) 
         add_goodwill(now, fee->staff, *money, fee->amount);
       }
     } else if (auto const* const voucher = std::get_if<voucher_adjusted>(&each)) {
-      add_goodwill(now, voucher->staff, voucher->money, voucher->amount);
+      if (!voucher->is_opening) add_goodwill(now, voucher->staff, voucher->money, voucher->amount);
     } else if (auto const* const balance = std::get_if<balance_changed>(&each)) {
       add_goodwill(now, balance->staff, balance->money, balance->amount);
     }

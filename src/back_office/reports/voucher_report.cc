@@ -14,9 +14,11 @@ namespace {
 
 // In the order of voucher_movement.
 constexpr auto kMovementFields =
-    std::array{fields::kGiftCards, fields::kGoodwill, fields::kCredited,
-               fields::kReturned,  fields::kRedeemed, fields::kVoided};
+    std::array{fields::kGiftCards, fields::kGoodwill, fields::kCredited, fields::kReturned,
+               fields::kRedeemed,  fields::kVoided,   fields::kImported};
 static_assert(kMovementFields.size() == kEnumCount<voucher_movement>);
+// Newer columns come after it, so that those of the files keep their places.
+constexpr auto kOutstandingColumn = std::to_underlying(voucher_movement::imported);
 
 struct voucher_movements {
   std::array<std::int64_t, kMovementFields.size()> amounts{};
@@ -24,11 +26,13 @@ struct voucher_movements {
 
   void add(voucher_movement movement, std::int64_t amount) {
     amounts.at(std::to_underlying(movement)) += amount;
-    net += movement >= voucher_movement::redeemed ? -amount : amount;
+    auto const lowers =
+        movement == voucher_movement::redeemed || movement == voucher_movement::voided;
+    net += lowers ? -amount : amount;
   }
   report_row cells(std::int64_t outstanding) const {
     auto out = report_row(amounts.begin(), amounts.end());
-    out.emplace_back(outstanding);
+    out.emplace(out.begin() + kOutstandingColumn, outstanding);
     return out;
   }
 };
@@ -55,7 +59,7 @@ result<void> build_vouchers(report_sources const& from,
     }
   }
   out.totals.fields.assign(kMovementFields.begin(), kMovementFields.end());
-  out.totals.fields.push_back(fields::kOutstanding);
+  out.totals.fields.insert(out.totals.fields.begin() + kOutstandingColumn, fields::kOutstanding);
   out.series = period_table(out.totals.fields);
   auto outstanding = earlier.net;
   for (auto i = std::size_t{0}; i < periods.size(); ++i) {

@@ -15,7 +15,7 @@
 
 namespace chepiao {
 
-enum class register_kind : std::uint8_t { gift_card, credit, goodwill, pass };
+enum class register_kind : std::uint8_t { gift_card, credit, goodwill, pass, imported };
 
 struct register_entry {
   // Counts up in the journal's order, so a rebuild keeps it. Unlike the voucher's id, it says

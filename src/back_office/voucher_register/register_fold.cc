@@ -91,7 +91,8 @@ class register_fold final : public reporting_fold {
 
   void on(voucher_adjusted const& e) {
     if (e.amount > minor_units{}) {
-      issue(register_kind::goodwill, e.voucher, {.amount = e.amount, .staff = e.staff});
+      issue(e.is_opening ? register_kind::imported : register_kind::goodwill, e.voucher,
+            {.amount = e.amount, .staff = e.staff});
     } else {
       log(e.voucher,
           {.step = register_step::voided, .amount = minor_units{} - e.amount, .staff = e.staff});

@@ -84,6 +84,26 @@ bool is_residence_card(std::string_view number) {
 
 }  // namespace
 
+std::string_view document_type_name(document_type type) {
+  switch (type) {
+    case document_type::resident_id:
+      return "resident_id";
+    case document_type::passport:
+      return "passport";
+    case document_type::hk_macau_permit:
+      return "hk_macau_permit";
+    case document_type::taiwan_permit:
+      return "taiwan_permit";
+    case document_type::foreigner_residence:
+      return "foreigner_residence";
+    case document_type::national_id:
+      return "national_id";
+    case document_type::none:
+      return "";
+  }
+  std::unreachable();
+}
+
 std::string normal_number(std::string_view number) {
   auto normal = compact_number(number);
   // Chinese input methods offer these for the X at the end of a resident ID number.

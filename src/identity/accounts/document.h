@@ -9,6 +9,9 @@
 
 namespace chepiao {
 
+// As the API names it; empty for none.
+std::string_view document_type_name(document_type);
+
 // A document number in the form that is compared and stored: upper-case ASCII without spaces or
 // dashes, however it was typed.
 std::string normal_number(std::string_view);

@@ -25,6 +25,7 @@
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/hashing_pool.h"
 #include "identity/accounts/identity_jobs.h"
+#include "identity/accounts/imported_records.h"
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/key_keeper.h"
 #include "identity/accounts/linked_accounts.h"
@@ -172,6 +173,7 @@ struct identity::impl {
   name_corrections corrections{means};
   guest_accounts guests{means};
   guest_checkouts checkouts{means, guests, emails};
+  imported_records imports{means};
   first_administrator first_run{means, access};
   staff_invitations invitations{means, access};
   key_keeper keeper{key_in(folder), files, seals, means};
@@ -276,8 +278,12 @@ void identity::impl::open_linked(linked_person who,
 }
 
 result<account_secret> identity::impl::account_with(credentials const& shown) {
-  auto const found =
-      readers.with([&](identity_db& db) { return db.accounts.find(shown.username); });
+  // An imported customer has chosen no username, and signs in with the address of the import.
+  auto const email = normal_email(shown.username);
+  auto const found = readers.with([&](identity_db& db) {
+    auto named = db.accounts.find(shown.username);
+    return named || !email ? named : db.accounts.find(imports.customer_for(*email));
+  });
   if (!found) {
     // The same work as for a wrong password: the time it takes must not tell who has an account.
     hasher.work_for_nothing(shown.password);
@@ -407,6 +413,10 @@ guest_accounts& identity::guests() const {
 
 guest_checkouts& identity::checkouts() const {
   return impl_->checkouts;
+}
+
+imported_records& identity::imports() const {
+  return impl_->imports;
 }
 
 staff_invitations& identity::invitations() const {

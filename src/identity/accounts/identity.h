@@ -122,6 +122,7 @@ class device_sign_ins;
 class first_administrator;
 class guest_accounts;
 class guest_checkouts;
+class imported_records;
 class name_corrections;
 class second_factors;
 class session_book;
@@ -184,6 +185,7 @@ class identity {
   name_corrections& corrections() const;
   guest_accounts& guests() const;
   guest_checkouts& checkouts() const;
+  imported_records& imports() const;
   first_administrator& first_run() const;
   staff_invitations& invitations() const;
 

@@ -10,6 +10,7 @@
 
 #include "identity/accounts/document_keys.h"
 #include "identity/accounts/guest_checkouts.h"
+#include "identity/accounts/imported_records.h"
 #include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/name_corrections.h"
 #include "identity/accounts/name_index.h"
@@ -82,7 +83,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {12, fmt::format("{}{}", kNameIndexTable, kCorrectionColumns)},
           {13, "ALTER TABLE accounts ADD COLUMN email_set_by_staff INTEGER NOT NULL DEFAULT 0;"},
           {14, kEarlierPermitsTable},
-          {15, kStaffSignInSchema}};
+          {15, kStaffSignInSchema},
+          {16, kImportedRecordsTable}};
 }
 
 }  // namespace
@@ -108,14 +110,15 @@ store_definition identity_store() {
           [](std::filesystem::path const& folder, key_ring const& keys) {
             open_identity_writer(folder / kName, keys.fingerprint);
           },
-      .additive_migrations = {{8, 15,
+      .additive_migrations = {{8, 16,
                                "UPDATE installation SET was_set_up = "
                                "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
-                              {9, 15},
-                              {10, 15},
-                              {12, 15},
-                              {13, 15},
-                              {14, 15}},
+                              {9, 16},
+                              {10, 16},
+                              {12, 16},
+                              {13, 16},
+                              {14, 16},
+                              {15, 16}},
       .encrypted = std::move(encrypted),
       .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
       .expiring = {"invitations", "invoices", "travellers"},
@@ -127,6 +130,7 @@ store_definition identity_store() {
                  {"moved to travellers after a sales peak", {"pending_travellers"}},
                  {"deleted with their traveller", {"traveller_words"}},
                  {"keyed hashes as in the journal, written once", {"earlier_permits"}},
+                 {"they keep a repeated import from changing anything", {"imported_records"}},
                  {"configuration", {"grants", "installation", "roles", "second_factor_roles"}}}};
 }
 

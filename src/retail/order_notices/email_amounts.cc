@@ -242,6 +242,10 @@ void add_amounts(draft& d) {
   if (d.update.kind() == letter_kind::refund_failed) {
     return;  // they would show it as refunded
   }
+  if (auto const& first = d.update.first_order();
+      first.is_opening && first.card && d.update.kind() == letter_kind::order_ticketed) {
+    return;  // its price is what was left of the pass, and not what the buyer paid
+  }
   auto tables = std::vector<amount_rows>{};
   for (auto const& news : d.update.news) {
     // A move costs nothing, so it has amounts to show only if money goes back.

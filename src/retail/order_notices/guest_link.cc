@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "identity/accounts/guest_checkouts.h"
+#include "identity/accounts/imported_records.h"
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
 #include "sales/command/expected_times.h"
@@ -72,7 +73,8 @@ bool was_ticketed(stored_order const& order) {
 
 buyer_lookup buyer_lookup_in(identity const& accounts) {
   return {.name = std::bind_front(readable_name, std::cref(accounts)),
-          .link = std::bind_front(link_to_booking, std::cref(accounts))};
+          .link = std::bind_front(link_to_booking, std::cref(accounts)),
+          .former_reference = std::bind_front(&imported_records::reference_of, &accounts.imports())};
 }
 
 }  // namespace chepiao

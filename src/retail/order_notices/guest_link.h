@@ -31,6 +31,8 @@ struct buyer_lookup {
   std::function<std::string(voucher_id)> voucher_code{};
   // The name of the reseller that sold to this buyer, or empty. May be null.
   std::function<std::string(account_id)> reseller{};
+  // The reference that an imported booking had in the former system. May be null.
+  std::function<std::string(order_id)> former_reference{};
 };
 buyer_lookup buyer_lookup_in(identity const&);
 

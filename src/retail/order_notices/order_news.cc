@@ -49,7 +49,9 @@ class reader_of_news {
       news_.push_back({.kind = letter_kind::waitlist_joined, .order = e.order, .job = job});
     }
   }
+  void operator()(payment_captured const& e) { is_silent_ = e.is_opening && !e.announces_opening; }
   void operator()(order_ticketed const& e) {
+    if (is_silent_) return;
     // The tickets_changed of a change or move comes before it, in the same record.
     auto const says_so = [&](order_news const& n) { return n.is_sale() && n.order == e.order; };
     if (std::ranges::none_of(news_, says_so)) {
@@ -101,6 +103,7 @@ class reader_of_news {
                      .is_compensation = true});
   }
   void operator()(card_issued const& e) {
+    if (is_silent_) return;
     news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
   }
   void operator()(card_refunded const& e) {
@@ -170,6 +173,7 @@ class reader_of_news {
 
  private:
   std::vector<order_news> news_;
+  bool is_silent_ = false;  // the order is imported, and its buyer is not to be told
   std::optional<departure_id> departure_;
   std::uint64_t moved_ = ~std::uint64_t{0};  // of a split, only the rest of the ride is news
   std::map<order_id, std::vector<former_seat>> former_seats_;

@@ -32,6 +32,9 @@ result<outcome> decide(book const&, sale const&, return_fee const&, instant now)
 result<outcome> decide(book const&, sale const&, refund_past_order const&, instant now);
 result<outcome> decide(book const&, sale const&, compensate_tickets const&, instant now);
 result<outcome> decide(book const&, sale const&, correct_tender const&, instant now);
+result<outcome> decide(book const&, sale const&, hold_opening_booking const&, instant now);
+result<outcome> decide(book const&, sale const&, hold_opening_pass const&, instant now);
+result<outcome> decide(book const&, sale const&, finish_opening const&, instant now);
 
 // For who had these seats, was let in to their sale, and paid a little late.
 result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant now);

@@ -119,6 +119,7 @@ struct hold_seats {
   bool on_board = false;
   // With on_board: the crew has admitted them already, and may report it until the run is closed.
   bool has_boarded = false;
+  std::uint32_t accepted_terms = 0;  // the version of the shop's terms; 0: none
 };
 
 // Until when a request may get its seats.
@@ -148,6 +149,7 @@ struct join_waitlist {
   std::optional<hall_admission> admitted{};  // as in hold_seats
   std::string product{};                     // a fare without a contingent; empty: the default one
   std::optional<promo_claim> promo{};
+  std::uint32_t accepted_terms = 0;  // as in hold_seats
 };
 
 // Buy a pass or a gift card. The caller draws the new order's id. Refusals: unknown_product,
@@ -160,6 +162,48 @@ struct order_card {
   std::optional<service_day> first_day{};  // of a pass; none: today
   sales_channel channel{};
   std::optional<minor_units> expected_price{};  // refused as quote_outdated if it is another
+  std::uint32_t accepted_terms = 0;             // as in hold_seats
+};
+
+// A ticket that the operator's former system has sold.
+struct opening_ticket {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+  station_pair stations{};
+  place_class_id place_class{};
+  named_seat seat{};
+  bool takes_any_seat = false;  // if `seat` is empty or not free
+  std::uint8_t leg = 0;
+  passenger_ref passenger{};
+  std::string product{};  // as in leg_request
+  minor_units price{};
+};
+
+// An import holds all its orders, and then finishes each. No limit on buyers applies to them. The
+// caller draws their ids.
+struct hold_opening_booking {
+  order_id order;
+  account_id account{};
+  std::vector<opening_ticket> tickets;  // by leg, each with the same passengers
+};
+// The terms are what is left of the pass.
+struct hold_opening_pass {
+  order_id order;
+  account_id account{};
+  std::string product;
+  passenger_ref holder{};
+  service_day first_day{};
+  service_day last_day{};
+  std::uint16_t rides = 0;  // 0: any number
+  minor_units value{};
+};
+// Confirms such a hold as an opening balance, or releases it. Refusals: those of pay_order.
+struct finish_opening {
+  order_id order;
+  bool confirms = false;
+  account_id staff{};
+  bool notifies = false;  // the buyer gets an email
 };
 
 // Pay as much of an unpaid order as the voucher has. The caller draws the payment's id. Refusals:
@@ -178,6 +222,7 @@ struct issue_voucher {
   voucher_id voucher{};
   minor_units amount{};  // of the operator's currency
   account_id staff{};
+  bool is_opening = false;  // as in voucher_adjusted
 };
 // Writes off the balance and ends the code for good. Refusal: unknown_voucher, if that is done.
 struct void_voucher {
@@ -604,6 +649,9 @@ using command_body = std::variant<hold_seats,
                                   refund_past_order,
                                   compensate_tickets,
                                   correct_tender,
+                                  hold_opening_booking,
+                                  hold_opening_pass,
+                                  finish_opening,
                                   follow_catalog>;
 
 template <typename Body>

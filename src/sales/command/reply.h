@@ -125,6 +125,7 @@ struct order_view {
   voucher_amounts vouchers{};
   minor_units returnable_fees{};  // by return_fee; 0 once the order has left the engine
   ticket_amounts compensated{};   // for delays; a part of `returned`
+  bool is_opening = false;        // imported, and paid to the former system; its changes are not
 
   order_id booking() const { return replaces ? replaces->booking : order; }
 };

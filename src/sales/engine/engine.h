@@ -114,6 +114,8 @@ class engine {
   result<quote_view> quote(refund_past_order const&, instant now) const;
   result<quote_view> quote(change_tickets const&, instant now) const;
   result<quote_view> quote(change_extras const&, instant now) const;
+  // The seats that these tickets would get if they were all imported now, or why they get none.
+  std::vector<result<named_seat>> seat_openings(std::span<opening_ticket const>, instant now) const;
   result<seat_map_view> seat_map(departure_id,
                                  place_class_id,
                                  stop_index from,

@@ -1,25 +1,12 @@
 #include "sales/orders/order_service.h"
 
-#include <algorithm>
-#include <cstdint>
 #include <type_traits>
 #include <utility>
 
+#include "sales/orders/stand_in_documents.h"
+
 namespace chepiao::sales {
 namespace {
-
-// The engine tells people apart by their document. A passenger without one gets a key that no other
-// order has, from the random bits of this order's id, so the real-name rules never match them.
-void add_stand_in_documents(order_id order, std::vector<passenger_ref>& passengers) {
-  constexpr auto kGoldenRatio = std::uint64_t{0x9E3779B97F4A7C15};
-  auto key = order.high * kGoldenRatio ^ order.low;
-  for (auto& each : passengers) {
-    key += kGoldenRatio;
-    if (each.document == document_hash{}) {
-      each.document = document_hash{std::max(key, std::uint64_t{1})};
-    }
-  }
-}
 
 void set_test_mode(pipeline const& engine, std::vector<passenger_ref>& passengers) {
   for (auto& each : passengers) {
@@ -42,7 +29,8 @@ hold_seats make_hold(pipeline const& engine, order_source source, order_request 
           .promo = std::move(request.promo),
           .is_dry_run = request.is_dry_run,
           .on_board = request.on_board,
-          .has_boarded = request.has_boarded};
+          .has_boarded = request.has_boarded,
+          .accepted_terms = request.accepted_terms};
 }
 
 }  // namespace

@@ -317,6 +317,12 @@ void pipeline::find_open_passes(std::vector<order_id> ids, on_open_passes done) 
                 return out;
               });
 }
+void pipeline::seat_openings(std::vector<opening_ticket> tickets, on_opening_seats done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [tickets = std::move(tickets)](engine const& e, instant now) {
+                return e.seat_openings(tickets, now);
+              });
+}
 void pipeline::find_passes(account_id account, on_passes done) {
   impl_->read({urgency::order_read}, std::move(done),
               [=](engine const& e, instant) { return e.find_passes(account); });

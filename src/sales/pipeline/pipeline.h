@@ -218,6 +218,9 @@ class pipeline {
   void quote(refund_past_order, on_quote);
   void quote(change_tickets, on_quote);
   void quote(change_extras, on_quote);
+  // As engine::seat_openings.
+  using on_opening_seats = std::move_only_function<void(result<std::vector<result<named_seat>>>)>;
+  void seat_openings(std::vector<opening_ticket>, on_opening_seats);
   // Seats of a departure that may never have been held from. Refusals as for a hold.
   void seat_map(departure_id,
                 place_class_id,

@@ -213,6 +213,7 @@ stored_order order_reader::order_in(order_record const& row) {
                             .booking = row.id,
                             .vouchers = row.vouchers,
                             .compensated = row.compensated};
+  order.is_opening = row.is_opening;
   if (!row.card.empty()) {
     order.card = card_view{.terms = stored_card(row.card), .rides_used = row.rides_used};
   }

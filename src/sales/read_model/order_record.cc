@@ -63,14 +63,18 @@ void visit_order(Row& o, Codec& codec) {
       codec.fields(each.ticket, each.amount);
     }
   }
+  if (codec.is_opening(o)) {
+    codec.fields(o.is_opening);
+  }
 }
 
 struct order_packer : field_packer {
   using field_packer::field_packer;
 
+  static bool is_opening(order_record const& o) { return o.is_opening; }
   static bool has_delays(order_record const& o) {
     auto const was_late = [](auto const& t) { return t.announced != announced_delays{}; };
-    return !o.compensated.empty() || std::ranges::any_of(o.tickets, was_late);
+    return is_opening(o) || !o.compensated.empty() || std::ranges::any_of(o.tickets, was_late);
   }
   static bool has_funding(order_record const& o) {
     return o.funding != stored_funding{} || has_delays(o);
@@ -103,6 +107,10 @@ struct order_unpacker : field_unpacker {
     for (auto& t : o.tickets) {
       t.announced = {};
     }
+    return !at_end();
+  }
+  bool is_opening(order_record& o) const {
+    o.is_opening = false;
     return !at_end();
   }
   void offer(shared_offer& value) {

@@ -65,6 +65,7 @@ struct order_record {
   voucher_amounts vouchers{};
   stored_funding funding{};  // read it with funding_of()
   ticket_amounts compensated{};
+  bool is_opening = false;
 
   friend bool operator==(order_record const&, order_record const&) = default;
 };

@@ -53,6 +53,7 @@ struct stored_order {
   ticket_amounts compensated{};
   std::vector<announced_delays> announced{};  // one for each ticket
   std::uint64_t was_fee_free = 0;             // bit i: ticket i, also if it is gone
+  bool is_opening = false;                    // as in order_view
 };
 
 // An order with all its changes and moves.

@@ -19,6 +19,7 @@ order_view view_of(stored_order stored) {
                         .changed = stored.changed,
                         .due = stored.total};
   out.is_test = stored.is_test;
+  out.is_opening = stored.is_opening;
   out.routes = std::move(stored.routes);
   out.promo = std::move(stored.promo);
   out.card = std::move(stored.card);

@@ -1,5 +1,7 @@
 #include "sales/read_model/submit_tender_correction.h"
 
+#include <algorithm>
+
 #include "sales/read_model/funding.h"
 
 namespace chepiao {
@@ -17,6 +19,9 @@ result<bool> submit_tender_correction(stored_copies const& copies, tender_correc
     auto held = minor_units{};
     for (auto const& each : funding_left(*booking)) {
       if (each.source.is_tender(e.from)) held = each.amount;
+    }
+    if (auto const& first = booking->orders.front(); first.is_opening && e.from.empty()) {
+      held = std::max(held - first.total, minor_units{});  // no clerk has taken that
     }
     return copies.submit(correct_tender{e, held});
   });

@@ -247,7 +247,7 @@ void auditor::fold(record const& r) {
   }
   orders_.record_ends(found_);
   money_.record_ends(found_);
-  halls_.record_ends(found_);
+  halls_.record_ends(r, found_);
   found_.demand(r.identity.has_value() <= r.result.has_value(), "command_without_result", "");
   if (r.result) {
     orders_.told(*r.result, r.identity ? keys_.use(*r.identity, r.at, found_) : 0, found_);

@@ -73,7 +73,12 @@ void hall_check::changed(tickets_changed const& e) {
   }
 }
 
-void hall_check::record_ends(findings& out) {
+void hall_check::record_ends(record const& ended, findings& out) {
+  if (auto const* const held =
+          not_let_in_.empty() ? nullptr : std::get_if<order_reserved>(&ended.events.back());
+      held != nullptr && !ended.identity && held->channel == sales_channel::counter) {
+    excused_.insert(held->order);
+  }
   for (auto const order : not_let_in_) {
     out.demand(excused_.contains(order), "sold_past_the_waiting_room", to_text(order));
   }

@@ -21,7 +21,8 @@ class hall_check {
   // Who paid too late gets the same seats again, and whom the operator moves is not asked.
   void received(payment_received const&);
   void changed(tickets_changed const&);
-  void record_ends(findings&);
+  // Nor is an imported booking: the only hold at the counter that has no idempotency key.
+  void record_ends(record const&, findings&);
   // Forgets the admissions of closed waiting rooms. They no longer give a right to anything.
   void sweep(instant now);
 

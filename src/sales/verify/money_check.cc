@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "sales/event/opening_payment.h"
 #include "sales/verify/retention.h"
 
 namespace chepiao {
@@ -53,17 +54,21 @@ void money_check::received(payment_received const& e, findings& out) {
     expected_->amount += p->amount;
   } else if (e.pays_for) {
     expected_ =
-        expected{.order = *e.pays_for, .method = p->method, .amount = p->amount - p->routed};
+        expected{.order = *e.pays_for, .method = p->method, .amount = p->amount - p->routed,
+                 .is_opening = is_opening_payment(e.payment)};
   }
 }
 
 void money_check::captured(payment_captured const& e, findings& out) {
+  out.demand(e.is_opening ? e.method == payment_method::counter : !e.announces_opening,
+             "payment_malformed", e.order);
   if (e.method == payment_method::sandbox || e.amount == minor_units{}) {
     return;
   }
   auto const from = std::exchange(expected_, std::nullopt);
   out.demand(
-      from && from->order == e.order && from->method == e.method && from->amount == count(e.amount),
+      from && from->order == e.order && from->method == e.method && from->amount == count(e.amount) &&
+          from->is_opening == e.is_opening,
       "captured_without_payment", to_text(e.order));
 }
 

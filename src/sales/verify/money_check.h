@@ -64,6 +64,7 @@ class money_check {
     order_id order;
     payment_method method{};
     std::int64_t amount = 0;
+    bool is_opening = false;
   };
   payment* find(payment_id, findings&);
   static payment from_copy(archived_payment const&);

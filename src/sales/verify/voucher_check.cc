@@ -62,7 +62,8 @@ void voucher_check::adjusted(voucher_adjusted const& e, findings& out) {
   out.demand((e.is_final ? amount <= 0 : amount != 0) && e.voucher != voucher_id{},
              "voucher_malformed", "");
   if (e.is_final) void_.insert(e.voucher);
-  goodwill_ += amount;
+  out.demand(!e.is_opening || amount > 0, "voucher_malformed", "");
+  goodwill_ += e.is_opening ? 0 : amount;
   if (amount > 0) {
     credit(e.voucher, amount);
   } else {

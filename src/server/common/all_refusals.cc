@@ -6,6 +6,7 @@
 #include "agency/directory/member_refusals.h"
 #include "agency/directory/sale_refusals.h"
 #include "agency/directory/terminal_refusals.h"
+#include "back_office/accounting/refusals.h"
 #include "back_office/counter/approval_refusals.h"
 #include "back_office/counter/refusals.h"
 #include "back_office/drivers/refusals.h"
@@ -23,6 +24,7 @@
 #include "retail/watch/refusals.h"
 #include "sales/command/compensation_refusals.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/command/import_refusals.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
@@ -44,7 +46,8 @@ std::span<refusal_id const> all_refusals() {
              kInventory,    kSales,       kCatalogVersions, kCatalogDrafts, kCounter,
              kCounterSales, kOrderNotes,  kPayment,         kReports,       kWatch,
              kTaskActions,  kPromo,       kProducts,        kApi,           kFollower,
-             kDrivers,      kConnections, kApprovals,       kCompensation}) {
+             kDrivers,      kConnections, kApprovals,       kCompensation,  kAccounting,
+             kImports}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

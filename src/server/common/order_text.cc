@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "platform/base/bytes.h"
+#include "identity/accounts/document.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/json_text.h"
 #include "platform/text/utf8.h"
@@ -147,23 +148,7 @@ seconds offset_of(timetable const& schedule, order_view const& order) {
 }  // namespace
 
 std::string_view text_of(document_type type) {
-  switch (type) {
-    case document_type::resident_id:
-      return "resident_id";
-    case document_type::passport:
-      return "passport";
-    case document_type::hk_macau_permit:
-      return "hk_macau_permit";
-    case document_type::taiwan_permit:
-      return "taiwan_permit";
-    case document_type::foreigner_residence:
-      return "foreigner_residence";
-    case document_type::national_id:
-      return "national_id";
-    case document_type::none:
-      return "";
-  }
-  std::unreachable();
+  return document_type_name(type);
 }
 
 std::string masked_name(std::string_view name) {

@@ -32,6 +32,7 @@ void add_any_order_endpoints(endpoint_table&);
 void add_approval_endpoints(endpoint_table&);
 void add_role_limit_endpoints(endpoint_table&);
 void add_audit_log_endpoints(endpoint_table&);
+void add_import_endpoints(endpoint_table&);
 void add_balance_endpoints(endpoint_table&);
 void add_boarding_endpoints(endpoint_table&);
 void add_driver_assignment_endpoints(endpoint_table&);

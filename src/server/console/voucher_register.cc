@@ -11,6 +11,7 @@
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/voucher_register/register_entry.h"
 #include "contract/voucher_register.h"
+#include "identity/accounts/imported_records.h"
 #include "platform/base/await_result.h"
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
@@ -36,7 +37,7 @@ constexpr auto kRegisterPageSize = std::size_t{50};
 constexpr auto kRegisterLinesMax = std::size_t{200};
 // By register_kind and register_step.
 constexpr auto kRegisterKinds =
-    std::to_array<std::string_view>({"gift_card", "credit", "goodwill", "pass"});
+    std::to_array<std::string_view>({"gift_card", "credit", "goodwill", "pass", "imported"});
 constexpr auto kRegisterSteps = std::to_array<std::string_view>(
     {"issued", "credited", "redeemed", "returned", "refunded", "blocked", "unblocked", "voided"});
 
@@ -128,6 +129,12 @@ result<std::vector<register_filter>> filters_for(request_context const& c, std::
     return std::vector{register_filter{.voucher = voucher}};
   }
   auto out = std::vector<register_filter>{};
+  if (auto const voucher = c.accounts.imports().find_voucher(text)) {
+    out.push_back({.voucher = voucher});
+  }
+  if (auto const pass = c.accounts.imports().find_order(import_kind::passes, text)) {
+    out.push_back({.order = pass});
+  }
   if (auto const number = parse_register_id(text)) out.push_back({.number = number});
   auto const order = booking_order_named(c, text, std::nullopt);
   if (!order && order.error().code != refusal_code::unknown_order) {

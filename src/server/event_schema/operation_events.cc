@@ -19,9 +19,10 @@ void event_writer::operator()(balance_changed const& e) const {
 
 void event_writer::operator()(voucher_adjusted const& e) const {
   auto const voucher = voucher_reference(e.voucher);
-  out.add_operation(
-      "voucher", voucher, "adjusted",
-      {{"voucher", voucher}, {"currency", e.money.text()}, {"amount", count(e.amount)}});
+  auto data = boost::json::object{
+      {"voucher", voucher}, {"currency", e.money.text()}, {"amount", count(e.amount)}};
+  if (e.is_opening) data["imported"] = true;
+  out.add_operation("voucher", voucher, "adjusted", std::move(data));
 }
 
 void event_writer::operator()(day_closed const& e) const {

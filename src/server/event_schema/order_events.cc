@@ -166,8 +166,10 @@ void event_writer::operator()(order_expired const& e) const {
 }
 
 void event_writer::operator()(payment_captured const& e) const {
-  out.add(e.order, "paid",
-          {{"method", api::name_of(e.shown_method())}, {"amount", count(e.amount)}});
+  auto data =
+      boost::json::object{{"method", api::name_of(e.shown_method())}, {"amount", count(e.amount)}};
+  if (e.is_opening) data["imported"] = true;
+  out.add(e.order, "paid", std::move(data));
 }
 
 void event_writer::operator()(order_ticketed const& e) const {

@@ -26,4 +26,7 @@ std::vector<contract::RefundShare> refund_shares_json(request_context const&,
                                                       std::span<voucher_id const> unusable = {});
 contract::StatementLine money_line_json(public_context const&, money_line const&);
 
+// What the former system called an imported booking. Blocks.
+std::optional<contract::text> former_reference_json(request_context const&, order_id booking);
+
 }  // namespace chepiao::api::v1

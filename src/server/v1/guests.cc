@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -8,6 +9,7 @@
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/guest_refusals.h"
+#include "identity/accounts/imported_records.h"
 #include "identity/accounts/personal_text.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/order_reference.h"
@@ -73,7 +75,8 @@ async_result<contract::GuestOrders> list_guest_orders(request_context const& c,
 }
 
 struct lost_link {
-  order_reference reference{};
+  std::optional<order_reference> reference{};
+  std::string typed_reference;  // an imported booking has another kind
   std::string email;
 };
 
@@ -83,10 +86,20 @@ std::optional<stored_booking> booking_of_lost_link(identity const& accounts,
                                                    back_office_db& records,
                                                    lost_link const& lost,
                                                    instant now) {
-  for (auto const guest : accounts.checkouts().with_email(lost.email, kGuestsPerAddressMax)) {
-    auto const order = orders.find_by_reference(guest, lost.reference);
-    auto booking = order ? orders.find_booking(*order) : std::nullopt;
-    if (booking && was_ticketed(booking->orders.front()) &&
+  auto const guests = accounts.checkouts().with_email(lost.email, kGuestsPerAddressMax);
+  auto candidates = accounts.imports().find_orders(lost.typed_reference);
+  // An imported customer may not have set a password yet, and then gets the tickets this way.
+  auto owners = accounts.imports().customers_with(lost.email);
+  owners.insert(owners.end(), guests.begin(), guests.end());
+  for (auto const guest : lost.reference ? guests : std::vector<account_id>{}) {
+    if (auto const order = orders.find_by_reference(guest, *lost.reference)) {
+      candidates.push_back(*order);
+    }
+  }
+  for (auto const order : candidates) {
+    auto booking = orders.find_booking(order);
+    if (booking && std::ranges::count(owners, booking->orders.front().account) > 0 &&
+        was_ticketed(booking->orders.front()) &&
         now < journey_end(*booking) + guest_link_lifetime(records, booking->orders.front().order)) {
       return booking;
     }
@@ -101,7 +114,8 @@ void send_lost_link(identity const& accounts,
   auto const guest = booking.orders.front().account;
   auto const profile = accounts.accounts().profile_of(guest);
   if (profile && accounts.checkouts().admit_link_email(guest)) {
-    mail.post(guest_link_email(accounts, catalog, booking, {profile->email, profile->speaks}),
+    auto const write = accounts.checkouts().is_guest(guest) ? guest_link_email : confirmation_email;
+    mail.post(write(accounts, catalog, booking, {profile->email, profile->speaks}),
               [](result<void> const&) {});
   }
 }
@@ -109,11 +123,14 @@ void send_lost_link(identity const& accounts,
 // Does not wait for the search, so that neither the response nor its timing shows whether there is
 // a match. The search therefore outlives the context.
 result<void> resend_guest_link(request_context const& c, contract::LostGuestLink const& body) {
-  auto const reference =
-      parse_order_reference(compact_number(TRY(personal_text(body.reference, "reference"))));
-  if (!reference) return refuse(refusal_code::invalid_field, "reference");
+  auto const typed = compact_number(TRY(personal_text(body.reference, "reference")));
+  auto const reference = parse_order_reference(typed);
+  if (!reference && (typed.empty() || !c.accounts.imports().has_orders())) {
+    return refuse(refusal_code::invalid_field, "reference");
+  }
   auto const email = TRY(personal_text(body.email, "email"));
-  auto const lost = lost_link{.reference = *reference, .email = TRY(normal_email(email))};
+  auto const lost = lost_link{
+      .reference = reference, .typed_reference = typed, .email = TRY(normal_email(email))};
   auto const search = [&accounts = c.accounts, &orders = c.orders, &records = c.records,
                        mail = c.mail, catalog = c.version.catalog, history = order_history(c), lost,
                        now = c.time.now()] {

@@ -12,6 +12,7 @@
 #include "back_office/reporting/reporting_store.h"
 #include "back_office/voucher_register/register_entry.h"
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/imported_records.h"
 #include "platform/base/await_result.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/command/product_refusals.h"
@@ -121,6 +122,7 @@ api_result<voucher_id> typed_voucher(request_context const& c,
   auto const guesser = promo_guesses::guesser_of(c.caller, c.request);
   TRY(guesses.check(guesser));
   if (auto const id = parse_voucher_code(c.accounts.signature(), body.code)) return *id;
+  if (auto const id = c.accounts.imports().find_voucher(body.code)) return *id;
   auto const why = refusal{refusal_code::unknown_voucher, "code"};
   guesses.note(guesser, why);
   return std::unexpected{api_error{why}};

@@ -5,6 +5,7 @@
 
 #include "agency/service/cloud.h"
 #include "platform/base/check.h"
+#include "server/accounting/endpoints.h"
 #include "server/agency/endpoints.h"
 #include "server/connections/endpoints.h"
 #include "server/console/compensation.h"
@@ -45,6 +46,7 @@ api::leader_services leader_services_of(server& s) {
           .catalogs = s.catalogs.service,
           .drafts = s.drafts.service,
           .records = s.back_office.records,
+          .earlier_rates = s.back_office.basis.earlier,
           .reporting = s.back_office.reporting.index,
           .sums = s.back_office.reporting.sums,
           .reports = s.reports,
@@ -169,9 +171,12 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_order_search_endpoints(table);
   console::add_order_timeline_endpoints(table,
                                         std::bind_front(&notify_module::recipients, &s.notify));
+  console::add_import_endpoints(table);
   console::add_payout_endpoints(table);
   console::add_price_test_endpoints(table);
   console::add_promo_code_endpoints(table);
+  api::books::add_chart_endpoints(table);
+  api::books::add_month_endpoints(table);
   console::add_voucher_endpoints(table, shared.promo_guesses);
   console::add_voucher_register_endpoints(table);
   console::add_waiver_endpoints(table);

@@ -264,6 +264,9 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
       r.pattern.ends_with("/me/invitations")) {
     return {{"an invitation that is not there", "4711", ""}};
   }
+  if (r.pattern.contains("/imports/{kind}")) {
+    return {{"a table that is not there", "nothing", ""}};
+  }
   if (r.pattern.contains("/promo-codes/{id}")) {
     return {{"a promo code that is not there", "NOTHING", ""}};
   }
@@ -406,6 +409,7 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
         auto path = replaced(without_draft_captures(std::string{r.pattern}), "{id}", about.id);
         path = replaced(replaced(path, "{name}", about.id), "{n}", "1");
         path = replaced(replaced(path, "{reference}", about.id), "{journey_id}", about.id + "-1");
+        path = replaced(path, "{kind}", about.id);
         if (r.pattern == "/api/v1/journeys" || r.pattern == "/api/v1/lowest-fares") {
           path += "?from=Aton&to=Cton&date=2026-11-23";
         } else if (r.pattern.ends_with("/seats") || r.pattern.ends_with("/availability")) {

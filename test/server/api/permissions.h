@@ -43,7 +43,7 @@ inline std::string goodwill_code(shop& world) {
 // With a draft that does not exist.
 inline std::string without_draft_captures(std::string path) {
   for (auto const capture : std::to_array<std::string_view>(
-           {"{draft}", "{collection}", "{key}", "{index}", "{language}", "{username}"})) {
+           {"{draft}", "{collection}", "{key}", "{index}", "{language}", "{username}", "{month}"})) {
     if (auto const at = path.find(capture); at != std::string::npos) {
       path.replace(at, capture.size(), "0");
     }
@@ -62,6 +62,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"GET", "/theme.css", access::everybody},
     {"GET", "/api/v1/shop/images/{name}", access::everybody, 404},
     {"GET", "/api/v1/shop/pages/{name}", access::everybody, 404},
+    {"GET", "/api/v1/shop/terms/{number}", access::everybody, 404},
     {"GET", "/manifest.webmanifest", access::everybody},
     {"GET", "/api/v1/stations", access::everybody},
     {"GET", "/api/v1/ticket-keys", access::everybody},
@@ -419,6 +420,37 @@ inline constexpr auto kRows = std::to_array<row>({
      R"({"reason":"strike"})", "TICKETED", "support"},
     {"POST", "/api/v1/admin/orders/{id}/payments", access::staff, 200, R"({"method":"counter"})",
      "RESERVED", "clerk"},
+    {"GET", "/api/v1/admin/accounting/chart", access::staff, 200, {}, {}, "finance auditor"},
+    {"PUT",
+     "/api/v1/admin/accounting/chart",
+     access::staff,
+     200,
+     R"({"accounts":[],"tax_codes":[]})",
+     {},
+     "finance"},
+    {"GET", "/api/v1/admin/accounting/months", access::staff, 200, {}, {}, "finance auditor"},
+    // There is no such month.
+    {"GET",
+     "/api/v1/admin/accounting/months/{month}",
+     access::staff,
+     422,
+     {},
+     {},
+     "finance auditor"},
+    {"POST",
+     "/api/v1/admin/accounting/months/{month}/closing",
+     access::staff,
+     422,
+     "{}",
+     {},
+     "finance"},
+    {"GET",
+     "/api/v1/admin/accounting/months/{month}/export.zip",
+     access::staff,
+     422,
+     {},
+     {},
+     "finance auditor"},
     // There is no such account.
     {"GET",
      "/api/v1/admin/balances/{name}",
@@ -993,6 +1025,9 @@ inline constexpr auto kRows = std::to_array<row>({
      "dispatcher clerk gate support finance auditor"},
     {"PUT", "/api/v1/admin/departures/{id}/cause", access::staff, 200, R"({"cause":"weather"})",
      "RESERVED", "dispatcher"},
+    {"GET", "/api/v1/admin/imports/{kind}/template", access::staff, 404},
+    {"POST", "/api/v1/admin/imports/{kind}/preview", access::staff, 404},
+    {"POST", "/api/v1/admin/imports/{kind}", access::staff, 404},
     {"GET", "/api/v1/admin/promo-codes", access::staff, 200, {}, {}, "support finance auditor"},
     {"POST", "/api/v1/admin/promo-codes", access::staff, 201,
      R"({"code":"SPRING","percent_off":10})", "RESERVED", "finance"},

@@ -130,25 +130,32 @@ export async function getTextPage<P extends Path>(path: P, ...[options]: Options
 }
 
 interface Upload extends Pick<SendOptions, 'ifMatch' | 'signal'> {
-  onProgress: (fraction: number) => void
+  onProgress?: (fraction: number) => void
 }
 
-// Sends a file with PUT. fetch cannot report how much of a body has been sent.
-export async function putFile<P extends Path<'put'>>(path: P, file: Blob, upload: UrlOptions<P, 'put'> & Upload, isSecondTry = false): Promise<Result<P, 'put'>> {
+function fileMethod<M extends Method>(method: M) {
+  return async <P extends Path<M>>(path: P, file: Blob, upload: UrlOptions<P, M> & Upload): Promise<Result<P, M>> => read((await sendFile(method.toUpperCase(), path, file, upload)).json())
+}
+
+export const putFile = fileMethod('put')
+export const postFile = fileMethod('post')
+
+// fetch cannot report how much of a body has been sent.
+async function sendFile(method: string, path: string, file: Blob, upload: Call & Upload, isSecondTry = false): Promise<Response> {
   const bearer = await session.token()
   let timer: ReturnType<typeof setTimeout> | undefined
   const response = await new Promise<Response>((resolve, reject) => {
     const xhr = new XMLHttpRequest()
     function allow(ms: number): void {
       clearTimeout(timer)
-      timer = setTimeout(() => (reject(timeoutError('PUT')), xhr.abort()), ms)
+      timer = setTimeout(() => (reject(timeoutError(method)), xhr.abort()), ms)
     }
-    xhr.open('PUT', urlOf(path, upload))
+    xhr.open(method, urlOf(path, upload))
     const headers = { ...headersOf(upload, bearer), 'content-type': file.type || 'application/octet-stream' }
     for (const [name, value] of Object.entries(headers)) xhr.setRequestHeader(name, value)
     xhr.upload.onprogress = ({ loaded, total }) => {
       allow(loaded < total ? silenceMs.slow : silenceFor(path))
-      upload.onProgress(total ? loaded / total : 0)
+      upload.onProgress?.(total ? loaded / total : 0)
     }
     xhr.onload = () => resolve(new Response(xhr.responseText || null, { status: xhr.status }))
     xhr.onerror = () => reject(new ApiError(networkProblem))
@@ -157,10 +164,10 @@ export async function putFile<P extends Path<'put'>>(path: P, file: Blob, upload
     allow(silenceMs.slow)
     xhr.send(file)
   }).finally(() => clearTimeout(timer))
-  if (response.ok) return read(response.json())
+  if (response.ok) return response
   const problem = await problemOf(response)
   const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
-  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return putFile<P>(path, file, upload, true)
+  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return sendFile(method, path, file, upload, true)
   throw new ApiError(problem)
 }
 

@@ -3,6 +3,7 @@
 
 #include "sales/booking/decide.h"
 #include "sales/command/counter_refusals.h"
+#include "sales/event/opening_payment.h"
 
 namespace chepiao {
 
@@ -16,7 +17,7 @@ result<outcome> decide(book const& b, sale const&, correct_tender const& asked, 
   e.amount = in_memory.empty() ? std::min(e.amount, *asked.held) : minor_units{};
   for (auto const id : in_memory) {
     auto const& row = *b.payments().find(id);
-    if (row.reference != e.from) continue;
+    if (row.reference != e.from || is_opening_payment(id)) continue;
     // Its payout would change tender too, against what the refund has recorded.
     if (row.owes()) return refuse(refusal_code::refund_due);
     e.payments.push_back(id);

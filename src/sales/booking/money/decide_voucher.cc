@@ -62,7 +62,11 @@ result<outcome> decide(book const& b, sale const& s, issue_voucher const& asked,
       b.payments().blocks().is_void(asked.voucher)) {
     return outcome{};
   }
-  return outcome{.events = {voucher_adjusted{asked.voucher, money, asked.amount, asked.staff}},
+  return outcome{.events = {voucher_adjusted{.voucher = asked.voucher,
+                                             .money = money,
+                                             .amount = asked.amount,
+                                             .staff = asked.staff,
+                                             .is_opening = asked.is_opening}},
                  .answer = {}};
 }
 

@@ -73,7 +73,8 @@ result<leg_place> check_leg(book const& b,
                             stretch stops,
                             place_class_id wanted,
                             leg_field field,
-                            seconds grace) {
+                            seconds grace,
+                            presale_rule presale) {
   auto const& schedule = at.rules.schedule;
   auto const now = at.now;
   auto const* const train = schedule.find(id.service);
@@ -89,7 +90,11 @@ result<leg_place> check_leg(book const& b,
   auto const* opened = b.find(id);
   auto const way = journey_on(schedule, *train, id, stops);
   auto leg = live_leg_of(*train, way, state_of(opened));
-  TRY(check_sale_period(at, leg, field, grace));
+  if (presale == presale_rule::applies) {
+    TRY(check_sale_period(at, leg, field, grace));
+  } else if (leg.has_left(now - grace)) {
+    return refuse(refusal_code::departed, field("departure_id"));
+  }
   auto const is_stale =
       opened != nullptr && opened->stock && !is_as_opened(schedule, *train, *opened);
   auto const coaches = is_stale ? train->formation : *formation_run(schedule, *train, opened);

@@ -37,6 +37,8 @@ std::optional<std::uint32_t> formation_run(timetable const&, service const&, dep
 // Does the timetable still have the departure as it was opened?
 bool is_as_opened(timetable const&, service const&, departure_row const&);
 
+enum class presale_rule : std::uint8_t { applies, ignored };
+
 // Could seats of this class be sold there? Refusals, in this order: unknown_departure,
 // not_served, past_date, not_on_sale, not_on_sale_yet, departed, unknown_class; then
 // departure_cancelled, sales_closed, and not_on_sale when the departure keeps another run than the
@@ -48,6 +50,7 @@ result<leg_place> check_leg(book const&,
                             stretch,
                             place_class_id,
                             leg_field,
-                            seconds grace = {});
+                            seconds grace = {},
+                            presale_rule = presale_rule::applies);
 
 }  // namespace chepiao

@@ -3,6 +3,7 @@
 
 #include "sales/booking/decide.h"
 #include "sales/booking/orders/check_account.h"
+#include "sales/booking/orders/passes.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/passenger_rules.h"
 #include "sales/offer/point_of_sale.h"
@@ -32,21 +33,7 @@ result<card_terms> pass_terms(selling_rules const& rules,
                          type_code(holder->type, holder->category)})) {
     return refuse(refusal_code::product_not_offered, "product");
   }
-  auto const ends = rules.schedule.day_start(first_day + pass.pass.valid_days);
-  return card_terms{.kind = product_kind::pass,
-                    .name = pass.name,
-                    .price = pass.amount,
-                    .refundable_until = ends,
-                    .closes_at = ends + rules.limits.close_after,
-                    .holder = holder->passenger,
-                    .document = holder->document,
-                    .first_day = first_day,
-                    .last_day = first_day + (pass.pass.valid_days - 1),
-                    .rides = pass.pass.rides,
-                    .scope = pass.conditions.rides,
-                    .refund_fee_percent = pass.pass.refund_fee_percent,
-                    .holder_type = holder->type,
-                    .holder_category = offer_of_type(rules, *holder)->passenger};
+  return terms_of_pass(rules, pass, *holder, first_day, first_day + (pass.pass.valid_days - 1));
 }
 
 result<card_terms> terms_of_card(selling_rules const& rules, order_card const& asked, instant now) {
@@ -83,7 +70,8 @@ result<outcome> decide(book const& b, sale const& s, order_card const& asked, in
                                          .money = s.rules.schedule.money,
                                          .expires_at = now + s.rules.limits.hold_time,
                                          .channel = asked.channel,
-                                         .card = std::move(terms)}},
+                                         .card = std::move(terms),
+                                         .accepted_terms = asked.accepted_terms}},
                  .answer = recorded_result{.order = asked.order, .status = order_status::reserved}};
 }
 

@@ -4,8 +4,31 @@
 
 #include "sales/booking/orders/sandbox_orders.h"
 #include "sales/command/product_refusals.h"
+#include "sales/offer/passenger_rules.h"
 
 namespace chepiao {
+
+card_terms terms_of_pass(selling_rules const& rules,
+                         product const& pass,
+                         passenger_ref const& holder,
+                         service_day first_day,
+                         service_day last_day) {
+  auto const ends = rules.schedule.day_start(last_day + 1);
+  return card_terms{.kind = product_kind::pass,
+                    .name = pass.name,
+                    .price = pass.amount,
+                    .refundable_until = ends,
+                    .closes_at = ends + rules.limits.close_after,
+                    .holder = holder.passenger,
+                    .document = holder.document,
+                    .first_day = first_day,
+                    .last_day = last_day,
+                    .rides = pass.pass.rides,
+                    .scope = pass.conditions.rides,
+                    .refund_fee_percent = pass.pass.refund_fee_percent,
+                    .holder_type = holder.type,
+                    .holder_category = offer_of_type(rules, holder)->passenger};
+}
 
 card_row const* find_open_pass(book const& b, order_id id) {
   auto const* const card = b.cards().find(b.slot_of(id));

@@ -9,6 +9,13 @@
 
 namespace chepiao {
 
+// A new pass at the product's price. Requires a holder with a resolved type.
+card_terms terms_of_pass(selling_rules const&,
+                         product const& pass,
+                         passenger_ref const& holder,
+                         service_day first_day,
+                         service_day last_day);
+
 // Null unless the order is a pass that is paid for, and neither refunded nor closed.
 card_row const* find_open_pass(book const&, order_id);
 

@@ -329,10 +329,12 @@ void book::load_orders(byte_reader& bytes) {
     auto const money = in.get<std::uint8_t>();
     o.status = get_enum(in, order_status::changed);
     auto const paid_by = in.get<std::uint8_t>();
-    auto const method = static_cast<payment_method>(paid_by & ~order_row::kSavedTestBit);
+    auto const method = static_cast<payment_method>(
+        paid_by & ~(order_row::kSavedTestBit | order_row::kSavedOpeningBit));
     require(method <= payment_method::voucher, "an unknown payment method");
     o.method = method;
     o.is_provider_test = (paid_by & order_row::kSavedTestBit) != 0;
+    o.is_opening = (paid_by & order_row::kSavedOpeningBit) != 0;
     o.used = std::ranges::any_of(raw, [](std::byte b) { return b != std::byte{0}; });
     o.has_refunds = next_refunded != refunds_.end() && next_refunded->first == slot;
     std::advance(next_refunded, o.has_refunds ? 1 : 0);

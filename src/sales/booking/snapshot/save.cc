@@ -17,7 +17,8 @@ void put(byte_writer& out, order_row const& o) {
           .put(static_cast<std::uint8_t>(o.money))
           .put(order_status{o.status})
           .put(static_cast<std::uint8_t>(std::to_underlying(o.method) |
-                                         (o.is_provider_test ? order_row::kSavedTestBit : 0U)))
+                                         (o.is_provider_test ? order_row::kSavedTestBit : 0U) |
+                                         (o.is_opening ? order_row::kSavedOpeningBit : 0U)))
           .bytes());
 }
 

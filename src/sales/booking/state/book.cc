@@ -268,7 +268,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                         .is_test = is_test_order(*this, slot, status),
                         .promo = promos_.use_of(slot),
                         .vouchers = supplement(slot).vouchers,
-                        .returnable_fees = fees_kept(slot)};
+                        .returnable_fees = fees_kept(slot),
+                        .is_opening = o.is_opening};
   if (auto const* const card = cards_.find(slot)) {
     out.card = card_view{.terms = card->terms, .rides_used = card->rides_used};
     out.returned =

@@ -28,10 +28,12 @@ class order_row {
   order_status status : 6 {};
   bool has_refunds : 1 = false;  // saves a look-up in the table of refunds
   bool used : 1 = false;         // false: no order, the slot is free
-  payment_method method : 7 {};  // meaningful once paid
+  payment_method method : 6 {};  // meaningful once paid
+  bool is_opening : 1 = false;   // as in order_view
   // Paid in a provider's test mode, or changed from such an order.
   bool is_provider_test : 1 = false;
   static constexpr auto kSavedTestBit = std::uint8_t{0x80};  // in the snapshot's byte of `method`
+  static constexpr auto kSavedOpeningBit = std::uint8_t{0x40};  // likewise
 
   // It ended without tickets being issued.
   bool is_abandoned() const {

@@ -31,6 +31,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/order_access.h"
 #include "server/endpoint/station_json.h"
+#include "server/v1/booking_json.h"
 
 // A driver's departures with their stops and passengers, and their delays.
 
@@ -127,6 +128,7 @@ std::vector<contract::DriverPassenger> driver_passengers_json(request_context co
     out.push_back({.ticket = std::move(list.tickets.at(out.size())),
                    .name = who ? who->name : "",
                    .reference = to_text(reference_of(order.booking())),
+                   .former_reference = v1::former_reference_json(c, order.booking()),
                    .from = position(each.from),
                    .to = position(each.to),
                    .no_show = no_shows[out.size()]});

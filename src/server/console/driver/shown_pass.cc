@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "back_office/order_index/order_lookup.h"
+#include "identity/accounts/imported_records.h"
 #include "platform/text/typed_text.h"
 #include "retail/documents/ticket_seal.h"
 #include "sales/command/product_refusals.h"
@@ -26,6 +27,7 @@ result<card_view> load_shown_pass(request_context const& c, order_id id) {
 result<order_id> find_shown_pass(request_context const& c, std::string_view text) {
   constexpr auto kSameReferenceMax = std::size_t{8};
   if (auto const sealed = open_pass_seal(c.ticket_signer.public_key(), text)) return *sealed;
+  if (auto const old = c.accounts.imports().find_order(import_kind::passes, text)) return *old;
   auto const reference = parse_order_reference(compact_number(text));
   if (!reference) return refuse(refusal_code::unknown_pass);
   TRY(catch_up_read_models(c));

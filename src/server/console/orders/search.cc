@@ -15,6 +15,7 @@
 #include "catalog/timetable/position.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/customer_search.h"
+#include "identity/accounts/imported_records.h"
 #include "identity/accounts/name_corrections.h"
 #include "platform/base/enum_table.h"
 #include "platform/text/ascii.h"
@@ -148,6 +149,7 @@ order_keys order_keys_of(request_context const& c,
     }
   }
   keys.orders = orders_with_corrected_names(c, people.words, keys.passengers);
+  std::ranges::copy(c.accounts.imports().find_orders(text), std::back_inserter(keys.orders));
   if (!people.is_common()) {
     keys.passengers.insert(keys.passengers.end(), people.named.begin(), people.named.end());
   }

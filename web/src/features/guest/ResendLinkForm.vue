@@ -20,7 +20,8 @@ const { run, pending, problem } = useAsyncAction(async () => {
   sent.value = true
 })
 
-const referenceError = computed(() => (!/^[0-9A-Z]{8}$/.test(normalNumber(reference.value)) || problem.value?.field === 'reference' ? 'referenceInvalid' : undefined))
+// An imported booking's reference may have any form, so only the server can refuse one.
+const referenceError = computed(() => (!normalNumber(reference.value) || problem.value?.field === 'reference' ? 'referenceInvalid' : undefined))
 const addressError = computed(() => emailError(email.value) ?? (problem.value?.field === 'email' ? 'emailInvalid' : undefined))
 
 watch([reference, email], () => {

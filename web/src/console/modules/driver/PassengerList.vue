@@ -36,7 +36,7 @@ async function mark(ticket: BoardingTicket, action: BoardingAction) {
   <PageSection :heading="heading" :description="description" flush>
     <p v-if="!rows.length" class="px-4 py-3 text-muted">{{ $t('c.driver.nobody') }}</p>
     <ul v-else class="divide-y divide-line">
-      <li v-for="{ ticket, name, reference, state, conflict } in rows" :key="ticket.ticket_id" :data-boarding="state" class="space-y-1 px-4 py-3">
+      <li v-for="{ ticket, name, reference, former_reference, state, conflict } in rows" :key="ticket.ticket_id" :data-boarding="state" class="space-y-1 px-4 py-3">
         <p class="flex items-baseline justify-between gap-3 text-lg font-semibold">
           <bdi class="min-w-0 wrap-anywhere">{{ name || text.passenger(ticket) }}</bdi>
           <span class="shrink-0">{{ text.place(ticket) }}</span>
@@ -44,6 +44,7 @@ async function mark(ticket: BoardingTicket, action: BoardingAction) {
         <p class="text-muted">
           {{ shows === 'both' ? text.route(ticket) : $t(`c.driver.${shows}`, { stop: placeName(ticket[shows]!) }) }} ·
           <span class="font-mono whitespace-nowrap">{{ reference }}</span>
+          <span v-if="former_reference" class="font-mono wrap-anywhere"> · <bdi>{{ former_reference }}</bdi></span>
         </p>
         <p v-if="ticket.extras" class="font-medium">{{ text.extras(ticket) }}</p>
         <p v-if="shows !== 'from' && text.proof(ticket)" class="font-medium text-warn">{{ text.proof(ticket) }}</p>

@@ -21,7 +21,7 @@ const next = computed(() => served.value.find(({ index }) => index > stop.value)
 const boarding = computed(() => passengers.filter(({ from }) => from === stop.value))
 const alighting = computed(() => passengers.filter(({ to, state }) => to === stop.value && state !== 'no_show'))
 const checkedIn = computed(() => passengers.filter(({ state, from, to }) => state === 'checked_in' && from <= stop.value && stop.value < to))
-const matching = computed(() => passengers.filter(({ name, reference, ticket }) => matchesSearch(search.value, { name, references: [reference], seat: ticket.seat })))
+const matching = computed(() => passengers.filter(({ name, reference, former_reference = '', ticket }) => matchesSearch(search.value, { name, references: [reference, former_reference], seat: ticket.seat })))
 </script>
 
 <template>

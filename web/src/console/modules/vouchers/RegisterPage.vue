@@ -17,7 +17,7 @@ import { voucherApi, type RegisterEntry } from './api'
 import RegisterDialog from './RegisterDialog.vue'
 import RegisterState from './RegisterState.vue'
 
-const kinds = ['gift_card', 'credit', 'goodwill', 'pass'] as const
+const kinds = ['gift_card', 'credit', 'goodwill', 'pass', 'imported'] as const
 
 const { t } = useI18n()
 const format = useFormat()

@@ -33,7 +33,7 @@ export default {
     id: 'Number',
     kind: 'Kind',
     allKinds: 'All kinds',
-    kinds: { gift_card: 'Gift card', credit: 'Refund as credit', goodwill: 'Goodwill', pass: 'Pass' },
+    kinds: { gift_card: 'Gift card', credit: 'Refund as credit', goodwill: 'Goodwill', pass: 'Pass', imported: 'Imported voucher' },
     state: 'State',
     states: { active: 'Active', ended: 'Used or over', blocked: 'Blocked', test: 'Test', void: 'Void' },
     owner: 'Buyer',

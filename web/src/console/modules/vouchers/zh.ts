@@ -31,7 +31,7 @@ export default {
     id: '编号',
     kind: '类型',
     allKinds: '全部类型',
-    kinds: { gift_card: '礼品卡', credit: '退款代金券', goodwill: '赠送代金券', pass: '通票' },
+    kinds: { gift_card: '礼品卡', credit: '退款代金券', goodwill: '赠送代金券', pass: '通票', imported: '迁入的代金券' },
     state: '状态',
     states: { active: '可用', ended: '已用完或到期', blocked: '已冻结', test: '测试', void: '已作废' },
     owner: '购买人',

@@ -1,0 +1,270 @@
+// A coach company moves in: its customers, future bookings, passes and vouchers come from a former system.
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { Clock, day as dayMs, removeClockFiles } from '../compat/lib/clock.mjs'
+import { Client } from './client.mjs'
+import { Inbox } from './guest-mail.mjs'
+import { newFolder, removeFolder, run, Server } from './server.mjs'
+import { clean, date, decimal, written } from './table-writer.mjs'
+
+export const title = 'moving-in: bookings, customers, passes and vouchers are imported once, or not at all'
+
+const network = new URL('../../demo/coach', import.meta.url).pathname
+const header = 'reference,date,service,from,to,name,price,seat,email,language,passenger_type'
+const table = (...lines) => `${lines.join('\n')}\n`
+const problemsOf = ({ problems }) => problems.map(({ line, column, code }) => `${line} ${column} ${code}`).join(', ')
+const countsOf = ({ imported, added, existing }) => `${imported} ${added} ${existing}`
+
+class Company {
+  folder = newFolder('moving-in')
+  clock = new Clock('2030-03-04T09:00:00+01:00')
+
+  async open() {
+    assert.equal(run('import', 'native', network, '--data', join(this.folder, 'data')).code, 0)
+    this.inbox = await new Inbox().start()
+    this.server = new Server(join(this.folder, 'data'), ...this.inbox.flags())
+    await this.start()
+    assert.equal(run('staff', 'appoint', 'head', '--data', this.server.data).code, 0)
+  }
+
+  async start() {
+    this.server.env = this.clock.environment()
+    await this.server.start()
+    this.client = new Client(this.server.port)
+    this.head = await this.client.signIn('head')
+    this.buyer = await this.client.signIn('buyer')
+  }
+
+  async kill() {
+    this.client?.close()
+    await this.server.kill()
+    removeClockFiles(this.server.process.pid)
+  }
+
+  call(method, path, body, token = this.head) {
+    return this.client.call(method, `/api/v1/${path}`, { body, token, key: method === 'POST' ? randomUUID() : undefined })
+  }
+
+  async ok(...request) {
+    const response = await this.call(...request)
+    assert(response.status < 300, `${request[0]} ${request[1]}: ${response.status} ${response.text}`)
+    return response.body
+  }
+
+  async send(path, file) {
+    const response = await fetch(`http://127.0.0.1:${this.server.port}/api/v1/admin/imports/${path}`, { method: 'POST', body: file, headers: { authorization: `Bearer ${this.head}` } })
+    const text = await response.text()
+    assert.equal(response.status, 200, text)
+    return JSON.parse(text)
+  }
+
+  // The morning coach from Munich to Salzburg.
+  async ride(on) {
+    const { journeys } = await this.ok('GET', `journeys?from=MUC&to=SZG&date=${on}`)
+    return { leg: { departure_id: journeys[0].legs[0].departure_id, from: 'MUC', to: 'SZG', class: 'seat' }, free: journeys[0].classes[0].available }
+  }
+
+  async hold(on, seat, token = this.buyer, passenger = { name: 'Web Buyer' }) {
+    const leg = { ...(await this.ride(on)).leg, ...(seat && { seats: [{ coach: '1', seat }] }) }
+    return this.call('POST', 'orders', { legs: [leg], passengers: [passenger] }, token)
+  }
+
+  async booking(reference) {
+    const { orders } = await this.ok('POST', 'admin/order-searches', { q: reference, scope: 'booking' })
+    return orders[0] && this.ok('GET', `admin/bookings/${orders[0].order_id}`)
+  }
+
+  async totals(report) {
+    return (await this.ok('GET', `admin/reports/${report}?from=2030-03-01&until=2030-03-31`)).totals
+  }
+}
+
+const customers = table('E-Mail;Name;Phone;Language', 'ana@example.org;Ana Müller;+49 151 23456789;de', 'ben@example.org;;;')
+const bookings = table(
+  header,
+  'B-1001,2030-03-05,L101,Munich,SZG,Kim Novak,"19,90",3a,kim@example.org,en,',
+  'B-1001,2030-03-05,L101,Munich,SZG,Lu Novak,9.95,,,,child',
+  'B-1001,2030-03-08,L102,SZG,München,Lu Novak,9.95,,,,child',
+  'B-1001,2030-03-08,L102,SZG,München,Kim Novak,19.90,,,,',
+  'B-1002,2030-03-05,L101,SZG,VIE,Ana Müller,30,3A,ana@example.org,,',
+  'B-1003,2030-03-07,L101,MUC,VIE,Olga Berg,41,,olga@example.org,en,',
+  'B-1004,2031-02-01,L101,MUC,SZG,Far Ahead,0,,,,',
+)
+const passes = table('reference,product,name,price,first_day,rides_left,email', 'P-7,Ten-trip card Munich–Salzburg,Ana Müller,99,2030-02-01,2,ana@example.org', 'P-8,monthly,Max Monat,180,2030-02-12,,')
+const vouchers = table('code,balance', 'GS-2029-0815,"5,00"', 'GS-2029-0816,25', 'GS-2029-0817,0')
+
+async function previews(check, company) {
+  const template = await company.call('GET', 'admin/imports/vouchers/template')
+  check('a template has the headings, and no rows', problemsOf(await company.send('vouchers/preview', template.bytes)) === '0  no_rows', template.text)
+  const workbook = await company.call('GET', 'admin/imports/bookings/template?format=xlsx')
+  check('so has a workbook', problemsOf(await company.send('bookings/preview', workbook.bytes)) === '0  no_rows')
+  check('missing columns are named', problemsOf(await company.send('vouchers/preview', 'code,amount\nA,1\n')) === '1 balance column_missing')
+  check('a row of totals is no voucher', problemsOf(await company.send('vouchers/preview', `${vouchers}Summe,30\n`)) === '5 code total_row')
+
+  const sold = await company.hold('2030-03-09', '1A')
+  await company.client.pay(company.buyer, sold.body.order_id)
+  const row = (reference, rest, on = '2030-03-09') => `${reference},${on},L101,MUC,SZG,${rest}`
+  const bad = await company.send('bookings', table(
+    header, row('A1', 'Good,10,2A'), row('A2', 'Twice,10,2A'), row('A3', 'Taken,10,1A'), row('A4', 'Nowhere,10,99Z'), row('A5', 'Late,10', '2030-03-01'),
+    row('A6', 'Swapped,10', '03/04/2030'), row('A7', ',ten,,no-address'), 'A8,2030-03-09,L101,Atlantis,SZG,Lost,10', 'A9,2030-03-09,,MUC,SZG,Which,10',
+    row('B1', 'One,10'), row('B1', 'Other,10', '2030-03-10'), row('1.23457E+15', 'Rounded,10'),
+  ))
+  const expected = '3 seat seat_named_twice, 4 seat seat_taken, 5 seat unknown_seat, 6 date departed, 7 date date_invalid, 8 name value_missing, 8 price amount_invalid, ' +
+    '8 email value_invalid, 9 from station_not_found, 10 date departure_ambiguous, 12 reference booking_rows_differ, 13 reference value_invalid'
+  check('each bad row and seat is named', problemsOf(bad) === expected, problemsOf(bad))
+  check('in both languages', bad.problems.every(({ detail, detail_zh }) => /[a-z]/.test(detail) && /\p{Script=Han}/u.test(detail_zh)))
+  check('and not even the good row is imported', !bad.imported && (await company.ride('2030-03-09')).free === 48 && !(await company.booking('A1')))
+  const crowd = await company.send('bookings/preview', table(header, ...Array.from({ length: 49 }, (_, i) => row(`C${i}`, 'Crowd,10'))))
+  check('a coach is not oversold', problemsOf(crowd) === '50 seat sold_out', problemsOf(crowd))
+
+  const rows = [['X-1', date('2030-03-25'), 'MUC', 'SZG', 'L101', 'Jürgen Groß', decimal(1234.5)]]
+  const content = { header: ['reference', 'date', 'from', 'to', 'service', 'name', 'price'], rows }
+  for (const dialect of [{ container: 'xlsx', titleRows: 3 }, { encoding: 'windows-1252', separator: ';', numbers: 'comma', dates: 'dotted', header: 'upper' }, { encoding: 'utf-16le with BOM', separator: '\t', dates: 'chinese' }]) {
+    const read = await company.send('bookings/preview', written('bookings.csv', content, { ...clean, ...dialect })[0][1])
+    check(`a file is read as saved: ${Object.values(dialect).join(' ')}`, read.added === 1 && read.value.amount === 123_450, JSON.stringify(read))
+  }
+}
+
+async function movingIn(check, company) {
+  const before = await company.totals('sales')
+  check('a preview imports nothing', countsOf(await company.send('customers/preview', customers)) === 'false 2 0')
+  check('customers are imported', countsOf(await company.send('customers', customers)) === 'true 2 0')
+  const times = { doors_at: company.clock.timestamp(dayMs), opens_at: company.clock.timestamp(2 * dayMs), ends_at: company.clock.timestamp(3 * dayMs) }
+  await company.ok('POST', 'admin/sales', { name: 'Holiday', first_date: '2030-03-08', last_date: '2030-03-08', ...times })
+  const moved = await company.send('bookings', bookings)
+  check('so are bookings, also beyond the presale and past a waiting room', countsOf(moved) === 'true 4 0' && moved.value.amount === 13_070, JSON.stringify(moved))
+  const left = await company.send('passes', passes)
+  check('passes are worth their remaining rides and days', countsOf(left) === 'true 2 0' && left.value.amount === 1980 + 6000, JSON.stringify(left))
+  check('vouchers with a balance are imported', countsOf(await company.send('vouchers', vouchers)) === 'true 2 0')
+
+  const kim = await company.booking('b 1001')
+  const tickets = kim.orders[0].tickets.map(({ seat, price }) => `${seat === '3A'} ${price.amount}`).join()
+  check('staff find a booking by its old reference, with its seat and prices', kim.former_reference === 'B-1001' && tickets === 'true 1990,false 995,false 1990,false 995', JSON.stringify(kim))
+  const { leg, free } = await company.ride('2030-03-05')
+  check('its seats are taken', free === 47 && (await company.hold('2030-03-05', '3A')).body.code === 'seat_taken')
+  await company.ok('PUT', `admin/departures/${leg.departure_id}/drivers`, { this_day: ['head'] })
+  const { passengers } = await company.ok('GET', `admin/driver/departures/${leg.departure_id}`)
+  check('the driver sees the old references', passengers.map((each) => each.former_reference).sort().join() === 'B-1001,B-1001,B-1002', JSON.stringify(passengers))
+
+  check('they are no sales', JSON.stringify(await company.totals('sales')) === JSON.stringify(before))
+  const [owed, staff, tenders] = [await company.totals('vouchers'), await company.totals('staff'), await company.totals('tenders')]
+  check('no goodwill', owed.imported.amount === 3000 && owed.outstanding.amount === 3000 && owed.goodwill.amount === 0 && staff.goodwill_given.amount === 0, JSON.stringify([owed, staff]))
+  check('and no cash', tenders.taken.amount === 0, JSON.stringify(tenders))
+  return kim
+}
+
+async function livingOn(check, company, kim) {
+  const { inbox } = company
+  await company.ok('POST', 'guest-links', { reference: 'B-1001', email: 'olga@example.org' }, null)
+  await company.ok('POST', 'guest-links', { reference: 'b1001', email: 'kim@example.org' }, null)
+  const { token } = await inbox.email('kim@example.org', 1)
+  check('a guest finds the booking by its old reference, in their first email', token !== undefined && (await company.ok('POST', 'guest-orders', { token }, null)).orders[0].order_id === kim.booking_id)
+
+  await company.ok('POST', 'password-recoveries', { account: 'ana@example.org' }, null)
+  const [, proof] = /recover#(\S+)/.exec((await inbox.email('ana@example.org', 1)).text)
+  await company.ok('POST', 'password-resets', { token: proof, password: 'a-new-password-1' }, null)
+  const ana = (await company.ok('POST', 'sessions', { username: 'Ana@example.org', password: 'a-new-password-1' }, null)).token
+  const own = (await company.ok('GET', 'orders', undefined, ana)).orders
+  check('a customer sets a password, and has her booking and her pass', own.length === 2, JSON.stringify(own))
+  const ride = async (on) => {
+    const held = await company.hold(on, undefined, ana, { name: 'Ana Müller', pass_id: own.find(({ card }) => card).order_id })
+    return held.body.code ?? (await company.client.pay(ana, held.body.order_id)).body.total.amount
+  }
+  const rides = [await ride('2030-03-11'), await ride('2030-03-12'), await ride('2030-03-13')].join()
+  check('which has two rides left', rides === '0,0,pass_used_up', rides)
+
+  const held = (await company.hold('2030-03-11')).body
+  const paid = await company.ok('POST', `orders/${held.order_id}/vouchers`, { code: 'gs 2029 0815' }, company.buyer)
+  check('an old voucher code pays', paid.due.amount === held.due.amount - 500, JSON.stringify(paid))
+  await company.client.pay(company.buyer, held.order_id)
+  check('and no other code', (await company.call('POST', 'voucher-checks', { code: 'GS-2029-0817' }, company.buyer)).body.code === 'unknown_voucher')
+
+  await company.ok('POST', 'admin/shifts', { opening_float: 10_000 })
+  const path = `admin/counter/orders/${kim.booking_id}`
+  const request = { ticket_ids: kim.orders[0].tickets.slice(2).map(({ ticket_id }) => ticket_id) }
+  const quote = await company.ok('POST', `${path}/refund-quotes`, request)
+  const refund = await company.ok('POST', `${path}/refunds`, { ...request, quote: quote.quote })
+  check('staff pay a refund out', refund.cash_paid_out.amount > 0 && refund.cash_paid_out.amount + quote.fee.amount === 2985, JSON.stringify([quote, refund.cash_paid_out]))
+  const { legs: [later] } = (await company.ok('GET', 'journeys?from=SZG&to=VIE&date=2030-03-14')).journeys[0]
+  const changed = await company.call('POST', `orders/${own.find(({ card }) => !card).order_id}/changes`, { departure_id: later.departure_id, from: 'SZG', to: 'VIE', class: 'seat' }, ana)
+  check('a booking can be changed', changed.status < 300 && changed.body.replaces !== undefined, changed.text)
+
+  await company.ok('POST', `admin/departures/${(await company.ride('2030-03-07')).leg.departure_id}/cancel`, {})
+  const cancelled = await inbox.email('olga@example.org', 1)
+  check('a cancellation is the first that a passenger hears', /cancelled/i.test(cancelled.subject) && cancelled.text.includes('41.00'), cancelled.text)
+  await company.send('bookings?notify=true', table(header, 'B-2001,2030-03-20,L101,MUC,SZG,Tom Told,12,,tom@example.org,en,'))
+  const told = await inbox.email('tom@example.org', 1)
+  check('on request, a buyer gets the new reference and tickets', told.subject.includes('B-2001') && told.text.includes('nothing to pay') && Object.keys(told.files).some((name) => name.endsWith('.pdf')), told.text)
+}
+
+const manyCount = 2000
+
+// Its first row is alone on the coach of `firstDay`, and the rest fill the later ones. The last row names a seat.
+function manyBookings(company, prefix, firstDay, lastSeat) {
+  const on = (i) => company.clock.date(firstDay + Math.ceil(i / 20))
+  const rows = Array.from({ length: manyCount - 1 }, (_, i) => `${prefix}${i},${on(i)},L101,MUC,SZG,${i ? 'Rider' : `First ${prefix}`},10`)
+  return table(header, ...rows, `${prefix}-LAST,2030-03-15,L101,MUC,SZG,Last Row,10,${lastSeat}`)
+}
+
+// Resolves once the import has begun to hold seats, or is over.
+async function untilSeatsGo(company, on, importing) {
+  let isOver = false
+  void importing.catch(() => {}).finally(() => (isOver = true))
+  while (!isOver && (await company.ride(on)).free === 49);
+}
+
+async function interruptions(check, company) {
+  const first = company.clock.date(19)
+  const { leg } = await company.ride('2030-03-15')
+  const raced = company.send('bookings', manyBookings(company, 'R', 19, '5A'))
+  await untilSeatsGo(company, first, raced)
+  const bought = await company.call('POST', 'orders', { legs: [{ ...leg, seats: [{ coach: '1', seat: '5A' }] }], passengers: [{ name: 'Web Buyer' }] }, company.buyer)
+  const result = await raced
+  const { free } = await company.ride(first)
+  const isAllOrNothing = bought.status === 201
+    ? !result.imported && free === 49 && problemsOf(result) === `${manyCount + 1} reference seat_taken`
+    : bought.body.code === 'seat_taken' && result.imported && free === 48
+  check(`a buyer races the import for a seat, and the ${bought.status === 201 ? 'buyer' : 'import'} wins`, isAllOrNothing, JSON.stringify([bought.text, result, free]))
+
+  const file = manyBookings(company, 'K', 18, '6A')
+  const killed = company.send('bookings', file)
+  await untilSeatsGo(company, company.clock.date(18), killed)
+  await company.kill()
+  await company.start()
+  const finished = await company.send('bookings', file)
+  check('after kill -9, importing again finishes it', finished.imported && finished.added + finished.existing === manyCount, JSON.stringify(finished))
+  const { orders } = await company.ok('POST', 'admin/order-searches', { q: 'First K' })
+  check('with each booking once', (await company.ride(company.clock.date(18))).free === 48 && orders.map(({ status }) => status).join() === 'TICKETED', JSON.stringify(orders))
+}
+
+async function weeksLater(check, company) {
+  company.client.close()
+  await company.server.stop()
+  company.clock.advance(40 * dayMs)
+  await company.start()
+  const again = []
+  for (const [kind, file] of Object.entries({ customers, bookings, passes, vouchers })) again.push(countsOf(await company.send(kind, file)))
+  check('weeks later, the same files change nothing', again.join() === 'true 0 2,true 0 4,true 0 2,true 0 2', again.join())
+  const balance = async (code) => (await company.ok('POST', 'voucher-checks', { code }, company.buyer)).balance.amount
+  check('a spent voucher stays spent', (await balance('GS-2029-0815')) === 0 && (await balance('GS-2029-0816')) === 2500)
+  check('no code is in the log', !company.server.output.includes('0815'))
+}
+
+export async function drill(check) {
+  const company = new Company()
+  try {
+    await company.open()
+    await previews(check, company)
+    await livingOn(check, company, await movingIn(check, company))
+    await interruptions(check, company)
+    await weeksLater(check, company)
+    company.client.close()
+    await company.server.stop()
+    const verified = company.server.verify()
+    check('the journal verifies', verified.clean, verified.out + verified.err)
+  } finally {
+    if (company.server?.process) await company.kill()
+    removeFolder(company.folder)
+  }
+}

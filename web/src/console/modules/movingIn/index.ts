@@ -1,0 +1,7 @@
+import { Import } from 'lucide-vue-next'
+import type { ConsoleModule } from '../../module'
+
+export default {
+  routes: [{ path: '/moving-in', component: () => import('./MovingInPage.vue'), meta: { title: 'c.movingIn.title', needs: 'previewImport' } }],
+  nav: [{ group: 'system', path: '/moving-in', icon: Import, order: 6, more: true }],
+} satisfies ConsoleModule
