@@ -73,7 +73,7 @@ operations:
     route: POST /api/v1/admin/accounting/months/{month}/closing
     summary: Close a month
     description: The month keeps today's account numbers and tax codes, so its export never changes. Refused with `month_still_running` before its end.
-    permission: {zh: 月结, en: Close a month, roles: [finance]}
+    permission: {zh: 月末结账, en: Close a month, roles: [finance]}
     audit: with_response
     askedAgain: same
     pool: console

@@ -17,6 +17,7 @@ export const title = 'reports: totals equal the closed books, files open elsewhe
 const saleDay = '2027-03-10'
 const formula = '=SUM(1+2) 站'
 const reports = ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax', 'products', 'vouchers']
+const steps = 130
 const schedule = { name: '早报 <b>', report: 'sales', frequency: 'daily', format: 'csv', lang: 'en', recipients: [' Ｌina@example.org', 'lina@example.org'] }
 
 // Two trains with ten seats over five stations, at a fare that leaves odd cents.
@@ -52,7 +53,7 @@ async function randomBusiness({ buyer, boss }, clock) {
     if (order.status !== 'TICKETED') await buyer('POST', `/orders/${order.order_id}/payments`, { method: 'sandbox' })
     orders.push(order.order_id)
   }
-  for (let step = 0; step < 130; ++step) {
+  for (let step = 0; step < steps; ++step) {
     const from = below(3)
     const leg = { departure_id: departures[below(4)], from: `S${from}`, to: `S${from + 1 + below(4 - from)}`, class: 'second' }
     const choice = below(10)
@@ -83,7 +84,7 @@ async function randomBusiness({ buyer, boss }, clock) {
 }
 
 const report = (call, name, query = '') => call('GET', `/admin/reports/${name}?from=${saleDay}&until=${name === 'segment-load' ? '2027-03-14' : saleDay}${query}`)
-const allReports = async (call) => Object.fromEntries(await Promise.all(reports.map(async (name) => [name, (await report(call, name)).body])))
+const allReports = async (call) => Object.fromEntries(await Promise.all(reports.map(async (name) => [name, (await report(call, name, name === 'tax' ? '&method=sandbox' : '')).body])))
 
 async function until(what, find) {
   for (const deadline = Date.now() + 20_000; Date.now() < deadline; await pause(20)) {
@@ -175,8 +176,11 @@ export async function drill(check) {
     people = await start(server, clock)
     const { books } = await until('the closed books', async () => (await people.boss('GET', '/admin/closed-days')).body.days.find(({ day }) => day === saleDay))
     const [revenue, fees] = ['revenue', 'fees'].map((name) => books.find(({ account }) => account === name).change.amount)
-    const figures = [before.sales.totals.revenue, before.sales.totals.fees, before.tax.totals.income, before.tax.totals.net].map(({ amount }) => amount)
-    check('revenue, fees and tax equal the closed books', fees > 0 && isDeepStrictEqual(figures, [revenue, fees, revenue + fees, Math.round((revenue + fees) / 1.09)]), JSON.stringify([figures, books]))
+    const figures = [before.sales.totals.revenue, before.sales.totals.fees, before.tax.totals.income].map(({ amount }) => amount)
+    check('revenue, fees and tax equal the closed books', fees > 0 && isDeepStrictEqual(figures, [revenue, fees, revenue + fees]), JSON.stringify([figures, books]))
+    // Each order, refund and fee is rounded by itself, by at most half a cent.
+    check('the net amount is that of the rate', Math.abs(before.tax.totals.net.amount - (revenue + fees) / 1.09) <= steps, JSON.stringify(before.tax.totals))
+    check('test sales are not in the tax report unless it is asked for them', (await report(people.boss, 'tax')).body.totals.income.amount === 0)
     const after = await allReports(people.boss)
     check('a restart changes no money', ['sales', 'revenue', 'refunds', 'origin-destination', 'channels', 'tax'].every((name) => isDeepStrictEqual(after[name], before[name])))
 

@@ -31,7 +31,7 @@ std::vector<tax_line> posted_lines(held_ticket const& ticket) {
 }  // namespace
 
 std::string posting_fold::schema(books_basis const& basis, timetable const& schedule) {
-  auto text = fmt::format("-- Books in {}\n{}{}{}{}",
+  auto text = fmt::format("-- The books, in {}\n{}{}{}{}",
                           basis.zone.empty() ? schedule.operator_zone : basis.zone, kEntryLogSchema,
                           kDailyBooksSchema, kPaymentAccountSchema,
                           live_order_table<posted_order>::schema());
@@ -53,15 +53,14 @@ posting_fold::posting_fold(sql::connection& db,
       payments_{db},
       books_{db} {}
 
-service_day posting_fold::day_of(instant at) const {
-  return day_in_books(basis_, catalog_.current()->schedule(), at);
-}
-
 void posting_fold::begin(record const& decided) {
   // A day begins on a whole second, and looking it up is slow.
   auto const is_same_second =
       std::chrono::floor<seconds>(decided.at) == std::chrono::floor<seconds>(books_.now());
-  books_.begin_record(decided.at, is_same_second ? books_.today() : day_of(decided.at));
+  books_.begin_record(decided.at,
+                      is_same_second
+                          ? books_.today()
+                          : day_in_books(basis_, catalog_.current()->schedule(), decided.at));
   record_ = &decided;
 }
 
@@ -71,7 +70,6 @@ void posting_fold::apply(event const& happened) {
 
 void posting_fold::end() {
   books_.finish_entry();
-  for (auto const id : std::exchange(recalled_, {})) orders_.erase(id);
 }
 
 void posting_fold::flush() {
@@ -83,20 +81,22 @@ posted_order& posting_fold::add_order(order_id id, currency money) {
   return orders_.add(id) = {.money = money, .booking = id, .ordered_at = books_.now()};
 }
 
-posted_order& posting_fold::order_for(order_id id, entry_kind kind) {
+posted_order& posting_fold::find_or_add(order_id id) {
   auto* const known = orders_.find(id);
-  auto& order = known != nullptr ? *known : add_order(id, catalog_.current()->schedule().money);
+  return known != nullptr ? *known : add_order(id, catalog_.current()->schedule().money);
+}
+
+posted_order& posting_fold::order_for(order_id id, entry_kind kind) {
+  auto& order = find_or_add(id);
   books_.about(order.booking, order.money, kind);
   return order;
 }
 
-void posting_fold::set_tickets(posted_order& order,
-                               std::vector<held_ticket> const& sold,
-                               service_day sold_on) const {
+void posting_fold::set_tickets(posted_order& order, std::vector<held_ticket> const& sold) const {
   auto earlier = std::vector<held_ticket>{};
   if (order.ordered_at < basis_.earlier.until) {
     earlier = sold;
-    basis_.earlier.fill_in(earlier, order.ordered_at, sold_on);
+    basis_.earlier.fill_in(earlier, order.ordered_at, books_.today());
   }
   for (auto const& t : earlier.empty() ? sold : earlier) {
     auto const& pass = t.offer->pass;
@@ -108,12 +108,12 @@ void posting_fold::set_tickets(posted_order& order,
   }
 }
 
-void posting_fold::set_card(posted_order& order, card_terms card, service_day sold_on) const {
+void posting_fold::set_card(posted_order& order, card_terms card) const {
   if (card.kind == product_kind::gift_card) {
     order.gift_card = card.price;
     return;
   }
-  basis_.earlier.fill_in(card, order.ordered_at, sold_on);
+  basis_.earlier.fill_in(card, order.ordered_at, books_.today());
   order.fee_rate = card.tax.fees;
   order.pass = {.first_day = card.first_day,
                 .last_day = card.last_day,
@@ -123,7 +123,7 @@ void posting_fold::set_card(posted_order& order, card_terms card, service_day so
 
 void posting_fold::on(order_reserved const& e) {
   auto& order = add_order(e.order, e.money);
-  set_tickets(order, e.tickets, books_.today());
+  set_tickets(order, e.tickets);
   if (!e.replaces) return;
   order.change_fee = e.replaces->fee + e.replaces->difference_fee;
   order.replaces = e.replaces->parts();
@@ -135,28 +135,17 @@ void posting_fold::on(order_waitlisted const& e) {
 }
 
 void posting_fold::on(card_ordered const& e) {
-  set_card(add_order(e.order, e.money), e.card, books_.today());
+  set_card(add_order(e.order, e.money), e.card);
 }
 
 void posting_fold::on(order_recalled const& e) {
-  recalled_.push_back(e.order);
-  auto& order = add_order(e.order, e.money);
-  order.ordered_at = e.sold_at;
-  order.method = reported_.method_of(e.order);
-  order.is_test = e.method == payment_method::sandbox;
-  order.fees = e.fees;
-  set_tickets(order, e.tickets, day_of(e.sold_at));
-  if (e.pass) {
-    set_card(order, *e.pass, day_of(e.sold_at));
-    order.pass.value().rides = 1;  // it has ended, so there are no days to go through
-    order.pass.value().rides_used = 1;
-  }
+  auto const& order = find_or_add(e.order);
   for (auto const& each : e.stand_ins) {
     auto const role = agency_kind_of(each.payment) == agency_payment_kind::stand_in
                           ? account_role::receivables
                       : each.tender.empty() ? account_role::cash
                                             : account_role::card_terminal;
-    payments_.put(each.payment, {role, e.money, e.order});
+    payments_.put(each.payment, {role, e.money, order.booking});
   }
 }
 
@@ -198,7 +187,7 @@ void posting_fold::on(order_ticketed const& e) {
 
 void posting_fold::on(order_granted const& e) {
   auto& order = order_for(e.order, entry_kind::sale);
-  set_tickets(order, e.tickets, books_.today());
+  set_tickets(order, e.tickets);
   sell_tickets(e.order, order);
   books_.prepay(order, minor_units{} - e.returned);
   pay_back(order, e.returned, e.refunded_to);
@@ -269,12 +258,13 @@ void posting_fold::on(tickets_compensated const& e) {
     if (index >= order.tickets.size()) continue;
     auto& ticket = order.tickets[index];
     auto const* const pass = ticket.pass == order_id{} ? nullptr : orders_.find(ticket.pass);
-    auto const& other_rate = pass != nullptr ? pass->fee_rate : order.fee_rate;
+    auto const& beyond = pass != nullptr ? *pass : order;
     auto const post_total = [&](int sign) {
       for (auto const& line : share_of_lines(ticket.lines, ticket.compensated)) {
-        books_.sell(order, account_role::compensation,
-                    line.rate.country.empty() ? tax_line_of(other_rate, line.gross()) : line,
-                    std::nullopt, sign);
+        auto const is_beyond = line.rate.country.empty();
+        books_.sell(is_beyond ? beyond : order, account_role::compensation,
+                    is_beyond ? tax_line_of(beyond.fee_rate, line.gross()) : line, std::nullopt,
+                    sign);
       }
     };
     post_total(1);
@@ -300,10 +290,6 @@ void posting_fold::give_up(order_id id, refund_route const& route) {
   books_.prepay(order, minor_units{} - paid);
   pay_back(order, paid, route);
   orders_.erase(id);
-}
-
-void posting_fold::on(orders_settled const& e) {
-  for (auto const id : e.orders) orders_.erase(id);
 }
 
 }  // namespace chepiao::accounting

@@ -49,13 +49,12 @@ class posting_fold {
   void on(fee_returned const&);
   void on(order_cancelled const& e) { give_up(e.order, e.refunded_to); }
   void on(order_expired const& e) { give_up(e.order, e.refunded_to); }
-  void on(orders_settled const&);
   posted_order& add_order(order_id, currency);
+  posted_order& find_or_add(order_id);
   // Begins its entry.
   posted_order& order_for(order_id, entry_kind);
-  service_day day_of(instant) const;
-  void set_tickets(posted_order&, std::vector<held_ticket> const&, service_day sold_on) const;
-  void set_card(posted_order&, card_terms, service_day sold_on) const;
+  void set_tickets(posted_order&, std::vector<held_ticket> const&) const;
+  void set_card(posted_order&, card_terms) const;
   void sell_tickets(order_id, posted_order&);
   // Returns its price. `sign` is -1 to give it back.
   minor_units post_ticket(posted_order const&, posted_order::ticket const&, int sign);
@@ -80,11 +79,10 @@ class posting_fold {
   books_basis const basis_;
   live_catalog const& catalog_;
   reported_facts const reported_;
-  live_order_table<posted_order> orders_;
+  live_order_table<posted_order> orders_;  // for good, since staff can refund at any time
   payment_accounts payments_;
   entry_builder books_;
   record const* record_ = nullptr;
-  std::vector<order_id> recalled_;  // in this record
 };
 
 // A test voucher is no debt.

@@ -11,7 +11,7 @@ namespace chepiao::refusal_code {
 inline constexpr auto kAccounting = std::to_array<refusal_row>({
     {"invalid_month", 422, "月份应写作 2027-01 的形式，且不能晚于本月",
      "Write the month as in 2027-01. It cannot be later than this month"},
-    {"month_still_running", 409, "本月尚未结束，请在下月再月结",
+    {"month_still_running", 409, "本月尚未结束，请在下月再结账",
      "This month is not over. Close it once the next one has begun"},
     {"invalid_account_number", 422,
      "科目代码或税码最多 32 个字符，只能包含字母、数字、空格和 . - _ : /，且以字母或数字开头",

@@ -290,6 +290,51 @@ CREATE TABLE compensation_claims (
   earned INTEGER NOT NULL) STRICT;  -- as far as its buyer has been notified or paid
 )sql";
 
+constexpr auto kTermsAndPastLoadTables = R"sql(
+CREATE TABLE shop_terms (
+  version INTEGER PRIMARY KEY,
+  title_zh TEXT NOT NULL,
+  title_en TEXT NOT NULL,
+  text_zh TEXT NOT NULL,
+  text_en TEXT NOT NULL,
+  published_at INTEGER NOT NULL) STRICT;
+CREATE TABLE past_departures (
+  day INTEGER PRIMARY KEY,
+  departures BLOB NOT NULL) STRICT;  -- see reports/past_departures.cc
+CREATE TABLE past_services (
+  service INTEGER NOT NULL,
+  first_day INTEGER NOT NULL,
+  title TEXT NOT NULL,
+  form BLOB NOT NULL,
+  PRIMARY KEY (service, first_day)) STRICT;
+)sql";
+
+constexpr auto kAccountingTables = R"sql(
+CREATE TABLE earlier_tax (
+  until INTEGER PRIMARY KEY,     -- orders before it have no tax of their own
+  terms TEXT NOT NULL,           -- invoices.toml at that time; empty: they had no tax
+  country TEXT NOT NULL) STRICT;
+CREATE TABLE closed_months (
+  month TEXT PRIMARY KEY,        -- 2027-01
+  closed_at INTEGER NOT NULL,
+  closed_by INTEGER NOT NULL,
+  zone TEXT NOT NULL) STRICT;
+-- The chart of accounts: that of a closed month, or with an empty month the current one.
+CREATE TABLE chart_accounts (
+  month TEXT NOT NULL,
+  role INTEGER NOT NULL,
+  number TEXT NOT NULL,
+  PRIMARY KEY (month, role)) STRICT;
+CREATE TABLE chart_tax_codes (
+  month TEXT NOT NULL,
+  country TEXT NOT NULL,
+  permille INTEGER NOT NULL,
+  code TEXT NOT NULL,
+  tax_account TEXT NOT NULL,
+  revenue_account TEXT NOT NULL,
+  PRIMARY KEY (month, country, permille)) STRICT;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -297,7 +342,8 @@ store_definition back_office_store() {
       .name = "back_office.db",
       .postgres_name = "back_office",
       .loss =
-          "order notes, cash shifts, report schedules, and the compensation and go-live settings",
+          "order notes, cash shifts, closed months, report schedules, and the compensation and "
+          "go-live settings",
       .has_personal_data = true,
       .backup = backup_phase::before_journal,
       .migrations = {{1, kBackOfficeTables},
@@ -312,8 +358,10 @@ store_definition back_office_store() {
                      {10, kTransferAndFeeTables},
                      {11, kOfflineBoardingTables},
                      {12, kLimitAndCountTables},
-                     {13, kCompensationTables}},
-      .additive_migrations = {{3, 13}, {9, 13}, {11, 13}, {12, 13}},
+                     {13, kCompensationTables},
+                     {14, kTermsAndPastLoadTables},
+                     {15, kAccountingTables}},
+      .additive_migrations = {{3, 15}, {9, 15}, {11, 15}, {12, 15}, {13, 15}, {14, 15}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -326,7 +374,8 @@ store_definition back_office_store() {
                     {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
                     {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
       .plain_blobs = {"departure_messages.request", "order_notes.request", "order_resends.request",
-                      "shop_images.file", "compensation_schemes.terms"},
+                      "shop_images.file", "past_departures.departures", "past_services.form",
+                      "compensation_schemes.terms"},
       .expiring = {"departure_messages", "order_corrections", "no_shows", "order_notes",
                    "order_resends", "refused_check_ins", "staff_commands", "limit_entries",
                    "compensation_claims"},
@@ -334,6 +383,10 @@ store_definition back_office_store() {
           {"the cash reconciliation of a past day needs its shifts",
            {"cash_shifts", "count_corrections", "shift_counts", "shift_transfers",
             "tender_correction_reasons"}},
+          {"an order needs the terms that it accepted", {"shop_terms"}},
+          {"the load of a past day never changes", {"past_departures", "past_services"}},
+          {"the export of a past month must stay the same",
+           {"chart_accounts", "chart_tax_codes", "closed_months", "earlier_tax"}},
           {"a fee is given back only once, however old its booking", {"fee_vouchers"}},
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",

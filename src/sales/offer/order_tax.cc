@@ -131,6 +131,17 @@ void set_tax(std::span<held_ticket> tickets,
   }
 }
 
+void remove_extras(ticket_offer& offer, bool (sold_extra::*is_removed)() const) {
+  for (auto item = offer.extras.size(); item > 0; --item) {
+    if (!(offer.extras[item - 1].*is_removed)()) continue;
+    offer.extras.erase(offer.extras.begin() + static_cast<std::ptrdiff_t>(item - 1));
+    std::erase_if(offer.tax.lines, [&](tax_line const& each) { return each.item == item; });
+    for (auto& each : offer.tax.lines) {
+      if (each.item > item) --each.item;
+    }
+  }
+}
+
 void set_tax(card_terms& card, tax_rules const& rules, service_day sold_on) {
   if (rules.rates.empty() || card.kind != product_kind::pass) return;
   auto const rate = rules.rate_of({.sold_on = sold_on, .product = card.name.code});

@@ -14,6 +14,9 @@ namespace chepiao {
 // Without a timetable, every ride is in the seller's country and of unknown length.
 void set_tax(std::span<held_ticket>, tax_rules const&, timetable const*, service_day sold_on);
 
+// Removes those extras with their tax. All other tax stays as it was sold.
+void remove_extras(ticket_offer&, bool (sold_extra::*is_removed)() const);
+
 // A gift card has none: what it pays for is taxed.
 void set_tax(card_terms&, tax_rules const&, service_day sold_on);
 

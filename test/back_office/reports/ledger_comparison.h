@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <string>
 #include <utility>
@@ -9,6 +10,8 @@
 
 #include <fmt/format.h>
 
+#include "back_office/accounting/daily_books.h"
+#include "back_office/accounting/entry_log.h"
 #include "back_office/reports/dashboard_sums.h"
 #include "sales/booking/money/ledger.h"
 #include "test/back_office/reports/reported_history.h"
@@ -33,6 +36,7 @@ class ledger_comparison {
     }
     compare_groupings();
     compare_other_reports();
+    compare_postings();
   }
 
   // One line for each figure that differs.
@@ -95,10 +99,46 @@ class ledger_comparison {
     }
   }
 
+  // Credits are positive, as in the ledger.
+  std::map<accounting::account_role, std::int64_t> posted_balances() {
+    auto out = std::map<accounting::account_role, std::int64_t>{};
+    sums_.store->read([&](sql::connection& db) {
+      for (auto day = days_.from; day <= days_.until; day = day + 1) {
+        auto entries = accounting::day_end_entries(db, day, {});
+        for (auto block = accounting::read_entry_block(db, day, 0); !block.entries.empty();
+             block = accounting::read_entry_block(db, day, block.number)) {
+          entries.insert(entries.end(), block.entries.begin(), block.entries.end());
+        }
+        for (auto const& entry : entries) {
+          for (auto const& each : entry.postings) out[each.role] -= count(each.amount);
+        }
+      }
+    });
+    return out;
+  }
+
+  void compare_postings() {
+    using role = accounting::account_role;
+    subject_ = "postings";
+    auto posted = posted_balances();
+    compare("the uses of suspense", static_cast<std::int64_t>(posted.count(role::suspense)), 0);
+    compare("balances", posted[role::customer_balances],
+            balance_of(last_, ledger_account::balances));
+    compare("refunds due", posted[role::refunds_due], balance_of(last_, ledger_account::payouts));
+    compare("chargebacks", posted[role::chargebacks], balance_of(last_, ledger_account::reversals));
+    compare("Stripe", posted[role::stripe], balance_of(last_, ledger_account::stripe));
+    auto const tax = sums_.build(kind::tax, days_).totals;
+    compare(tax, "tax", posted[role::tax]);
+    compare(tax, "net",
+            posted[role::deferred_fares] + posted[role::deferred_passes] + posted[role::fares] +
+                posted[role::extras] + posted[role::passes] + posted[role::fees] +
+                posted[role::compensation]);
+  }
+
   void compare_other_reports() {
     subject_ = "all days";
     auto const revenue = balance_of(last_, ledger_account::revenue);
-    compare(sums_.build(kind::tax, days_).page, "income",
+    compare(sums_.tax_with_tests(days_).page, "income",
             revenue + balance_of(last_, ledger_account::fees));
     auto const vouchers = sums_.build(kind::vouchers, days_).totals;
     compare(vouchers, "outstanding", balance_of(last_, ledger_account::vouchers));

@@ -288,8 +288,9 @@ TEST(product_reports, show_each_product_at_its_own_tax_rate) {
   auto const by_type = report_request{report_kind::products, today, {}, grouping::passenger_type};
   EXPECT_EQ(test::table_text(sums.build(by_type).page), "adult 0 50000\nsenior 1 10025\n");
   EXPECT_EQ(column_sum(sums.build(report_kind::sales, today).totals, "changed_tickets"), 0);
-  EXPECT_EQ(test::table_text(sums.build(report_kind::tax, today).page),
-            "2026-11-22 2026-11-22 0 57025 57025 0\n2026-11-22 2026-11-22 200 3000 2500 500\n");
+  EXPECT_EQ(test::table_text(sums.tax_with_tests(today).page),
+            "2026-11-22 2026-11-22 0 57025 57025 0 CN\n"
+            "2026-11-22 2026-11-22 200 3000 2500 500 CN\n");
 }
 
 TEST(product_reports, tax_the_standard_fare_and_the_fee_of_a_pass_as_invoices_do) {
@@ -309,7 +310,7 @@ TEST(product_reports, tax_the_standard_fare_and_the_fee_of_a_pass_as_invoices_do
       "[[tax]]\nfrom = 2020-01-01\npermille = 200\nproducts = ['standard', 'three']\n";
   auto sums = test::reported_history{std::move(catalog)};
   sums.follow(sales.history);
-  auto const tax = sums.build(report_kind::tax, {kToday, kToday});
+  auto const tax = sums.tax_with_tests({kToday, kToday});
   ASSERT_EQ(tax.page.rows.size(), 1U) << test::table_text(tax.page);
   EXPECT_TRUE(test::table_text(tax.page).starts_with("2026-11-22 2026-11-22 200 "));
 }

@@ -66,10 +66,10 @@ TEST_F(report_contents, rank_station_pairs_and_filter_them) {
 }
 
 TEST_F(report_contents, take_back_tax_at_the_rate_of_the_sale) {
-  EXPECT_EQ(table_text(sums.build(report_kind::tax, kSaleDays).page),
-            "2026-11-22 2026-11-22 90 100370 92083 8287\n"
-            "2026-11-23 2026-11-23 90 -20074 -18417 -1657\n"
-            "2026-11-23 2026-11-23 200 10037 8364 1673\n");
+  EXPECT_EQ(table_text(sums.tax_with_tests(kSaleDays).page),
+            "2026-11-22 2026-11-22 90 100370 92083 8287 CN\n"
+            "2026-11-23 2026-11-23 90 -20074 -18417 -1657 CN\n"
+            "2026-11-23 2026-11-23 200 10037 8364 1673 CN\n");
 }
 
 TEST_F(report_contents, show_load_by_departure_and_by_segment) {

@@ -10,8 +10,10 @@
 
 #include "back_office/counter/cash_fold.h"
 #include "back_office/departure_board/departure_fold.h"
+#include "back_office/reports/group_names.h"
 #include "back_office/reports/report_builder.h"
 #include "back_office/reports/sales_fold.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/journal/memory_log.h"
 #include "test/sales/engine/desk.h"
 #include "test/support/temporary_folder.h"
@@ -67,7 +69,7 @@ class reported_history {
         reporting_options{.file = folder.path() / "reporting.db",
                           .commit_interval = milliseconds{200}},
         std::vector{departure_fold_definition(), cash_fold_definition(),
-                    reports::sales_fold(catalog)},
+                    reports::sales_fold(catalog, basis())},
         [this](std::uint64_t seq) { return log_.find(seq); });
     store->start({.end =
                       [this] {
@@ -85,11 +87,24 @@ class reported_history {
   reports::report build(reports::report_request const& request) {
     return builder->build(request, *catalog.current()).value();
   }
+  reports::report tax_with_tests(reports::day_range days) {
+    auto request = reports::report_request{.kind = reports::report_kind::tax, .days = days};
+    for (auto i = std::size_t{0}; i < reports::kMethodNames.size(); ++i) {
+      request.methods.push_back(static_cast<payment_method>(i));
+    }
+    return build(request);
+  }
   reports::report build(reports::report_kind kind, reports::day_range days) {
     return build({.kind = kind, .days = days, .by = definition_of(kind).groupings.front()});
   }
 
  private:
+  // The history counts as that of a release that recorded no tax.
+  accounting::books_basis basis() const {
+    auto const far_ahead = instant{std::chrono::years{200}};
+    return {.earlier = {far_ahead, invoice_terms_of(catalog.current()->content).taxes}};
+  }
+
   std::mutex mutex_;
   journal::memory_log log_{std::make_shared<journal::memory_disk>()};
   std::size_t seen_ = 0;

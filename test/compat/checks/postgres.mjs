@@ -23,7 +23,7 @@ export async function postgres(fixture, check) {
   })
   await check('a new ticket is sold, and its invoice continues the numbering', async () => {
     const token = await server.signIn('alice')
-    const order = await sellTicket(server, token)
+    const order = await sellTicket(server, token, 'balance')
     const { invoices } = await server.call(token, 'PUT', `orders/${order.order_id}/invoice`, { name: 'Example Buyer Ltd' })
     assert.match(invoices[0].number, /-000003$/)
   })

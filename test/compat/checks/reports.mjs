@@ -19,6 +19,16 @@ export async function reports(fixture, check) {
     }
   })
 
+  await check('the postings of old sales are balanced, and have the tax of the report', async () => {
+    const { months } = await get('accounting/months')
+    const accounts = (await Promise.all(months.map(({ month }) => get(`accounting/months/${month}`)))).flatMap((month) => month.accounts)
+    const credited = (role) => accounts.filter((each) => each.role === role).reduce((sum, { debit, credit }) => sum + credit.amount - debit.amount, 0)
+    const { tax } = (await report('tax')).totals
+    assert(tax.amount > 0)
+    assert.equal(credited('tax'), tax.amount)
+    assert.deepEqual(accounts.filter(({ role }) => role === 'suspense'), [])
+  })
+
   await check('every sale and waitlist request has its stations and train', async () => {
     const [pairs, waitlist, trains] = await Promise.all([report('origin-destination'), report('unmet-demand'), report('sales', '&by=train')])
     assert(pairs.rows.length > 0 && waitlist.rows.length > 0)

@@ -51,7 +51,7 @@ export async function selling(fixture, check) {
     assert.equal(again.body.code, 'seat_taken')
   })
   await check('a new ticket is sold, and its invoice continues the numbering', async () => {
-    const order = await sellTicket(server, tokens.alice)
+    const order = await sellTicket(server, tokens.alice, 'balance')
     const { invoices } = await alice('PUT', `orders/${order.order_id}/invoice`, { name: 'Example Buyer Ltd' })
     assert.match(invoices[0].number, /-000003$/)
   })

@@ -18,9 +18,8 @@ function withRaisedLimits(body) {
   return { ...body, settings: body.settings.map((each) => (each.name in raised ? { ...each, max: raised[each.name] } : each)) }
 }
 
-// Also outdated: help and refusals called every service a train.
+// Also outdated: refusals called every service a train.
 const neutral = (text) => text.replace('change trains', 'change').replace(/\btrain/g, 'service').replaceAll('车次', '班次')
-const withNeutralHelp = (body) => ({ ...body, settings: body.settings.map((each) => ({ ...each, help: { en: neutral(each.help.en), zh: neutral(each.help.zh) } })) })
 
 // Release 2e9c6ed9 left departures without a sale out of the load. Its fixture runs five a day from 18 December, of which
 // three were cancelled. The empty ones fill the rest of the page.
@@ -88,7 +87,7 @@ export function correctedBody({ path, user, request, body: asRecorded }, recorde
   if (manifest.release) return asRecorded // the others concern the first two releases, whose manifests have no name
   const body = withCancelledLeg(asRecorded)
   if (path.startsWith('admin/reports/segment-load?from=2026-12-17&')) return withEmptyDepartures(body)
-  if (path === 'admin/catalog/settings' && body.settings) return withNeutralHelp(withRaisedLimits(body))
+  if (path === 'admin/catalog/settings' && body.settings) return withRaisedLimits(body)
   if (path === 'agency/notices' && user === 'admin') return withApplicationAlert(body)
   if (body?.detail_zh) return { ...body, detail_zh: neutral(body.detail_zh) }
   if (/^orders\?/.test(path)) return withAmountsDue(body, recorded)

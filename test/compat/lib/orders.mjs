@@ -21,9 +21,9 @@ export async function returnLeg(server, date) {
 // Of the tickets that are valid.
 export const ticketIds = (order) => order.tickets.filter(({ status }) => status === 'TICKETED').map((ticket) => ticket.ticket_id)
 
-export async function sellTicket(server, token) {
+export async function sellTicket(server, token, method = 'sandbox') {
   const departure = await findDeparture(server, server.clock.date(2), 'X2')
   const order = await server.call(token, 'POST', 'orders', { legs: [leg(departure)], passengers: [passenger(990)] })
-  assert.equal((await server.call(token, 'POST', `orders/${order.order_id}/payments`, { method: 'sandbox' })).status, 'TICKETED')
+  assert.equal((await server.call(token, 'POST', `orders/${order.order_id}/payments`, { method })).status, 'TICKETED')
   return order
 }

@@ -11,6 +11,7 @@ const varying = [
   [/^admin\/catalog\/settings$/, /^\.etag$/], // a hash over all settings, of which a release may have more
   // Descriptions for people, which a release may reword.
   [/^(admin\/(jobs|roles|agency\/settings)|agency\/notices)$/, /\.text_(zh|en)$/],
+  [/^admin\/catalog\/settings$/, /\.help\.(zh|en)$/],
   [/^departures\/.*\/seats\?/, /^\.(title|detail)$/],
 ]
 
@@ -23,7 +24,7 @@ const growing = [
   [/^agency\/price-list$/, /\.prices$/],
   [/^admin\/(agency|catalog)\/settings$/, /^\.settings$/],
   [/^(me\/notification-channels|agency\/notice-preferences)$/, /^\.kinds$/],
-  [/^admin\/reports\/sales\?/, /^\.columns$/],
+  [/^admin\/reports\/(sales|tax)\?/, /^\.columns$/],
 ]
 
 function matches(rules, path) {
@@ -40,11 +41,15 @@ export async function send(server, manifest, { user, path, request }) {
   return { status: response.status, body: response.body ?? response.text }
 }
 
+// The tax report counted test sales. It has the recorded figures if it is asked for them too.
+const everyMethod = 'sandbox,alipay,wechat_pay,stripe,counter,balance,voucher,agency_prepaid,counter_tenders'
+const withTestSales = (entry) => (entry.path.startsWith('admin/reports/tax?') ? { ...entry, path: `${entry.path}&method=${everyMethod}` } : entry)
+
 // Returns one line for each difference.
 export async function replay(server, manifest, recorded) {
   const found = []
   for (const entry of recorded) {
-    const { status, body } = await send(server, manifest, entry)
+    const { status, body } = await send(server, manifest, withTestSales(entry))
     const rules = { varies: matches(varying, entry.path), grows: matches(growing, entry.path) }
     const lines = status === entry.status ? differences(correctedBody(entry, recorded, manifest), body, rules) : [`status was ${entry.status} and is ${status}`]
     found.push(...lines.map((line) => `${entry.path} as ${entry.user}: ${line}`))

@@ -117,5 +117,10 @@ TEST(golden_journal, compensation_decodes_for_ever) {
   EXPECT_EQ(encode(test::compensation_events()), golden("journal-v1-compensation"));
 }
 
+TEST(golden_journal, tax_and_opening_balances_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-accounting")), test::accounting_events());
+  EXPECT_EQ(encode(test::accounting_events()), golden("journal-v1-accounting"));
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -120,6 +120,21 @@ promo_share take(wire::PromoShare const& in) {
           .unused = minor_units{in.unused()}};
 }
 
+tax_rate take(bool present, wire::TaxRate const& in) {
+  require(present && known(in).permille() <= kTaxPermilleMax, "event: a tax rate out of range");
+  return {in.country(), static_cast<std::int32_t>(in.permille())};
+}
+
+sale_tax take(bool present, wire::SaleTax const& in) {
+  if (!present) return {};
+  auto out = sale_tax{.fees = take(known(in).has_fees(), in.fees())};
+  for (auto const& line : in.lines()) {
+    out.lines.push_back({take(known(line).has_rate(), line.rate()), minor_units{line.base()},
+                         minor_units{line.tax()}, narrow<std::uint16_t>(line.item())});
+  }
+  return out;
+}
+
 shared_offer take(wire::TicketOffer const& in) {
   known(in);
   auto out = ticket_offer{.passenger = take(in.passenger()),
@@ -145,6 +160,7 @@ shared_offer take(wire::TicketOffer const& in) {
   if (in.has_promo()) {
     out.promo = take(in.promo());
   }
+  out.tax = take(in.has_tax(), in.tax());
   return shared_offer{out};
 }
 
@@ -181,7 +197,8 @@ card_terms take(wire::CardTerms const& in) {
                     texts(scope.stations())},
           .refund_fee_percent = narrow<std::uint8_t>(in.refund_fee_percent()),
           .holder_type = from_wire(in.holder_type(), passenger_type::disabled),
-          .holder_category = take(in.holder_category())};
+          .holder_category = take(in.holder_category()),
+          .tax = take(in.has_tax(), in.tax())};
 }
 
 held_ticket take(wire::HeldTicket const& in) {
@@ -363,6 +380,7 @@ order_reserved take(wire::OrderReserved const& in) {
                             .is_split = take_flag(old.split())};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
+  out.accepted_terms = in.accepted_terms();
   if (in.has_promo()) {
     out.promo = promo_use{known(in.promo()).code(), minor_units{in.promo().discount()}};
   }
@@ -506,6 +524,7 @@ order_waitlisted take(wire::OrderWaitlisted const& in) {
                               .offer = take(who.offer()),
                               .on_lap = take_flag(who.on_lap())});
   }
+  out.accepted_terms = in.accepted_terms();
   if (in.has_promo()) {
     out.promo = promo_use{known(in.promo()).code(), minor_units{in.promo().discount()}};
   }
@@ -937,6 +956,9 @@ payment_captured take(wire::PaymentCaptured const& in) {
       .order = take(in.has_order(), in.order()),
       .method = from_wire(in.method(), payment_method::voucher),
       .amount = minor_units{in.amount()},
+      .is_test = in.test(),
+      .is_opening = in.opening(),
+      .announces_opening = in.announces_opening(),
   };
 }
 
@@ -969,7 +991,8 @@ event take(wire::CardChanged const& in) {
                           take_currency(e.currency()),
                           from_ms(e.expires_at_ms()),
                           from_wire_or_first(e.channel(), sales_channel::agency),
-                          take(e.card())};
+                          take(e.card()),
+                          e.accepted_terms()};
     }
     case wire::CardChanged::kIssued: {
       auto const& e = known(in.issued());
@@ -998,7 +1021,7 @@ event take(wire::CardChanged const& in) {
       auto const& e = known(in.voucher_adjusted());
       return voucher_adjusted{voucher_id{e.voucher()}, take_currency(e.currency()),
                               minor_units{e.amount()}, account_id{e.staff()},
-                              narrow<bool>(e.is_final())};
+                              narrow<bool>(e.is_final()), narrow<bool>(e.opening())};
     }
     case wire::CardChanged::WHAT_NOT_SET:
       break;

@@ -46,7 +46,24 @@ void put(wire::CodedName* out, coded_name const& in) {
   out->set_name_en(in.name_en);
 }
 
+void put(wire::TaxRate* out, tax_rate const& in) {
+  out->set_country(in.country);
+  out->set_permille(static_cast<std::uint32_t>(in.permille));
+}
+
+void put(wire::SaleTax* out, sale_tax const& in) {
+  for (auto const& line : in.lines) {
+    auto* const to = out->add_lines();
+    put(to->mutable_rate(), line.rate);
+    to->set_base(count(line.base));
+    to->set_tax(count(line.tax));
+    to->set_item(line.item);
+  }
+  put(out->mutable_fees(), in.fees);
+}
+
 void put(wire::TicketOffer* out, ticket_offer const& in) {
+  if (!in.tax.empty()) put(out->mutable_tax(), in.tax);
   if (!in.passenger.code.empty()) put(out->mutable_passenger(), in.passenger);
   if (!in.product.code.empty()) put(out->mutable_product(), in.product);
   out->set_counts_trips(in.counts_trips ? 1 : 0);
@@ -123,6 +140,7 @@ void put(wire::CardTerms* out, card_terms const& in) {
   out->set_refund_fee_percent(in.refund_fee_percent);
   out->set_holder_type(to_wire<wire::PassengerType>(in.holder_type));
   if (!in.holder_category.code.empty()) put(out->mutable_holder_category(), in.holder_category);
+  if (!in.tax.empty()) put(out->mutable_tax(), in.tax);
 }
 
 void put(wire::HeldTicket* out, held_ticket const& in) {
@@ -424,6 +442,7 @@ struct put_event {
     if (in.admitted) {
       put(to->mutable_admitted(), *in.admitted);
     }
+    to->set_accepted_terms(in.accepted_terms);
     if (in.promo) {
       to->mutable_promo()->set_code(in.promo->code);
       to->mutable_promo()->set_discount(count(in.promo->discount));
@@ -473,6 +492,9 @@ struct put_event {
     put(to->mutable_order(), in.order);
     to->set_method(to_wire<wire::PaymentMethod>(in.method));
     to->set_amount(count(in.amount));
+    to->set_test(in.is_test);
+    to->set_opening(in.is_opening);
+    to->set_announces_opening(in.announces_opening);
   }
   void operator()(order_ticketed const& in) const {
     put(out->mutable_order_ticketed()->mutable_order(), in.order);
@@ -512,6 +534,7 @@ struct put_event {
     to->set_pay_by_ms(in.pay_by.time_since_epoch().count());
     to->set_ends_at_ms(in.ends_at.time_since_epoch().count());
     to->set_deposit(count(in.deposit));
+    to->set_accepted_terms(in.accepted_terms);
     if (in.promo) {
       to->mutable_promo()->set_code(in.promo->code);
       to->mutable_promo()->set_discount(count(in.promo->discount));
@@ -748,6 +771,7 @@ struct put_event {
     to->set_expires_at_ms(in.expires_at.time_since_epoch().count());
     to->set_channel(static_cast<wire::SalesChannel>(in.channel));
     put(to->mutable_card(), in.card);
+    to->set_accepted_terms(in.accepted_terms);
   }
   void operator()(order_recalled const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_order_recalled();
@@ -830,6 +854,7 @@ struct put_event {
     to->set_amount(count(in.amount));
     to->set_staff(std::to_underlying(in.staff));
     to->set_is_final(in.is_final ? 1U : 0U);
+    to->set_opening(in.is_opening ? 1U : 0U);
   }
   void operator()(student_trips_forgotten const& in) const {
     out->mutable_student_trips_forgotten()->set_before(in.before.days);

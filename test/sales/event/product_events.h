@@ -195,4 +195,26 @@ inline std::vector<record> tender_correction_events() {
   return out;
 }
 
+// Every field that tax, accepted terms and opening balances have added.
+inline std::vector<record> accounting_events() {
+  auto const euro = currency{{'E', 'U', 'R'}};
+  auto const tax = sale_tax{.lines = {{{"DE", 70}, minor_units{100}, minor_units{7}, 0},
+                                      {{"AT", 0}, minor_units{250}, {}, 1}},
+                            .fees = {"DE", 190}};
+  auto const ticket = held_ticket{.departure = {service_id{3}, service_day{4}},
+                                  .coach = "1",
+                                  .label = "2A",
+                                  .offer = shared_offer{{.tax = tax}}};
+  auto out = product_events();
+  out.front().events = {
+      order_reserved{.order = {3, 4}, .money = euro, .tickets = {ticket}, .accepted_terms = 2},
+      order_waitlisted{
+          .order = {7, 8}, .money = euro, .passengers = {}, .wishes = {}, .accepted_terms = 3},
+      card_ordered{.order = {1, 2}, .money = euro, .card = {.tax = tax}, .accepted_terms = 4},
+      payment_captured{.order = {3, 4}, .method = payment_method::counter, .is_opening = true},
+      voucher_adjusted{
+          .voucher = voucher_id{6}, .money = euro, .amount = minor_units{5}, .is_opening = true}};
+  return out;
+}
+
 }  // namespace chepiao::test

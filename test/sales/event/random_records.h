@@ -437,6 +437,8 @@ class random_events {
         return tender_correction_events().front().events.front();
       case 51:
         return compensation_events().front().events.front();
+      case 52:
+        return accounting_events().front().events.at(chance_.below(5));
       default:
         return keys_forgotten{moment()};
     }

@@ -266,6 +266,98 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/accounting/chart": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the account numbers and tax codes of the postings */
+        get: operations["getChartOfAccounts"];
+        /**
+         * Replace the account numbers and tax codes
+         * @description They apply to every month that is not closed. What is left out gets its default.
+         */
+        put: operations["putChartOfAccounts"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/accounting/months": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the months of the books */
+        get: operations["listAccountingMonths"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/accounting/months/{month}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a month's totals by account, and its tax */
+        get: operations["getAccountingMonth"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/accounting/months/{month}/closing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close a month
+         * @description The month keeps today's account numbers and tax codes, so its export never changes. Refused with `month_still_running` before its end.
+         */
+        post: operations["closeAccountingMonth"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/accounting/months/{month}/export.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a month's postings, tax summary and invoices */
+        get: operations["exportAccountingMonth"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/agency/announcements": {
         parameters: {
             query?: never;
@@ -1557,6 +1649,139 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/billing-accounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the customers who pay later */
+        get: operations["listBillingAccounts"];
+        put?: never;
+        /** Set up a customer who pays later */
+        post: operations["createBillingAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-accounts/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a billing account with its invoices and payments */
+        get: operations["getBillingAccount"];
+        /**
+         * Replace the address and terms of a billing account
+         * @description Issued invoices keep their address and due date. The limit may be below what the customer owes.
+         */
+        put: operations["updateBillingAccount"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-accounts/{number}/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record money that a customer has paid into the bank
+         * @description It settles the invoice whose number is in its `reference`, and otherwise the oldest open ones.
+         */
+        post: operations["recordBillingPayment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-accounts/{number}/payments/{payment}/reversal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reverse a payment that was recorded by mistake
+         * @description The statement and the books get an entry of today. The payment's own entry stays.
+         */
+        post: operations["reverseBillingPayment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-accounts/{number}/statement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a billing account's monthly statement */
+        get: operations["getBillingStatement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-invoices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Issue the invoices for the months that are over
+         * @description Each month with sales or refunds gets one invoice, or a credit note if its total is negative. It is emailed if the account has an address.
+         */
+        post: operations["issueMonthlyInvoices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/billing-invoices/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a monthly invoice or credit note */
+        get: operations["getMonthlyInvoiceFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/bookings/{reference}": {
         parameters: {
             query?: never;
@@ -2499,6 +2724,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/billing-accounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the billing accounts that a sale can be charged to */
+        get: operations["listChargeableAccounts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/counter/card-orders": {
         parameters: {
             query?: never;
@@ -2630,6 +2872,26 @@ export interface paths {
          * @description If the change costs more, the new order is RESERVED until its `due` is paid, and the old tickets stay valid until then. Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`.
          */
         post: operations["changeAnyOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/charge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Charge an unpaid order to a billing account
+         * @description For tickets, a change or a pass. Beyond the credit limit it is refused as `insufficient_balance`, with `available` and `missing`. Refunds go back to the account.
+         */
+        post: operations["chargeBillingAccount"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3820,6 +4082,63 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/imports/{kind}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import bookings, passes, customers or vouchers as opening balances
+         * @description With a problem in any row, nothing is imported and `imported` is false. What an earlier import brought is skipped. After a 503 or a lost response, send the file again to finish the import.
+         */
+        post: operations["runImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/imports/{kind}/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check a file from a former system
+         * @description Changes nothing. The body is a CSV file or an .xlsx workbook (docs/console/moving-in.md).
+         */
+        post: operations["previewImport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/imports/{kind}/template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download the empty table of an import */
+        get: operations["getImportTemplate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/invitations": {
         parameters: {
             query?: never;
@@ -4729,7 +5048,7 @@ export interface paths {
         };
         /**
          * Report the tax contained in income
-         * @description `totals` has income, net and tax, by the rates of the invoice terms. A row is one rate in one period. Each request is written to the audit log.
+         * @description `totals` has income, net and tax, as recorded with the sales. Test sales count only if `method` names the sandbox. A row is one country's rate in one period. Each request is written to the audit log.
          */
         get: operations["getTaxReport"];
         put?: never;
@@ -4789,7 +5108,7 @@ export interface paths {
         };
         /**
          * Report the movements and the outstanding balance of vouchers
-         * @description `totals` has gift_cards, goodwill, credited, returned, redeemed, voided and outstanding. Each request is written to the audit log.
+         * @description `totals` has gift_cards, goodwill, credited, returned, redeemed, voided, outstanding and imported. Each request is written to the audit log.
          */
         get: operations["getVouchersReport"];
         put?: never;
@@ -8265,6 +8584,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/shop/terms/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a version of the terms
+         * @description Each change of the page `terms` is a new version, which is kept. An order in the shop records the version in force.
+         */
+        get: operations["getTermsVersion"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/statement": {
         parameters: {
             query?: never;
@@ -8778,6 +9117,42 @@ export interface components {
             /** @description As asked. */
             username: string;
         };
+        AccountCharge: {
+            /** @description A customer number. */
+            account: string;
+        };
+        AccountingMonth: {
+            /** Format: date-time */
+            closed_at?: string;
+            /** @description A username. */
+            closed_by?: string;
+            month: string;
+            /** @enum {string} */
+            status: "running" | "over" | "closed";
+        };
+        AccountingMonthTotals: {
+            accounts: {
+                credit: components["schemas"]["Money"];
+                debit: components["schemas"]["Money"];
+                name_en: string;
+                name_zh: string;
+                number: string;
+                role: string;
+                /** @enum {string} */
+                type: "asset" | "liability" | "equity" | "revenue" | "expense";
+            }[];
+            /** Format: int64 */
+            entries: number;
+            month: components["schemas"]["AccountingMonth"];
+            tax: {
+                code: string;
+                /** @description Empty for sales that are not subject to tax. */
+                country: string;
+                net: components["schemas"]["Money"];
+                permille: number;
+                tax: components["schemas"]["Money"];
+            }[];
+        };
         /** @description Each amount is what it adds to the balance, so sales are negative. An amount with fractions of a minor unit has `exponent` 4. */
         AccountStatement: {
             closing: components["schemas"]["Money"];
@@ -8970,7 +9345,7 @@ export interface components {
             company?: string;
             /** @description Up to 64 characters. */
             name?: string;
-            /** @description With its country code, unless it is a mobile number of mainland China. */
+            /** @description With its country code, unless it is of the operator's country (in China, a mobile number). */
             phone?: string;
         };
         AgencyCurrency: {
@@ -9188,7 +9563,7 @@ export interface components {
             company?: string;
             /** @description Up to 64 characters. */
             name?: string;
-            /** @description With its country code, unless it is a mobile number of mainland China. */
+            /** @description With its country code, unless it is of the operator's country (in China, a mobile number). */
             phone?: string;
             /** @description The agency. */
             scope?: string;
@@ -9264,7 +9639,7 @@ export interface components {
             email?: string;
             /** @description Up to 64 characters. */
             name?: string;
-            /** @description With its country code, unless it is a mobile number of mainland China. */
+            /** @description With its country code, unless it is of the operator's country (in China, a mobile number). */
             phone?: string;
         };
         AgencyMemberDetail: {
@@ -10601,6 +10976,65 @@ export interface components {
         Balance: {
             balance: components["schemas"]["Money"];
         };
+        BillingAccount: {
+            active: boolean;
+            address: string;
+            /** @description The balance plus the credit limit. */
+            available: components["schemas"]["Money"];
+            /** @description Negative while it owes money, invoiced or not. */
+            balance: components["schemas"]["Money"];
+            country: string;
+            credit_limit: components["schemas"]["Money"];
+            /** @description From an invoice's date to its due date. */
+            days_to_pay: number;
+            email: string;
+            /** @description A month that is over has yet to be invoiced. */
+            invoice_due: boolean;
+            /** @enum {string} */
+            language: "zh" | "en" | "de" | "fr" | "es";
+            name: string;
+            /** @description The customer number. */
+            number: string;
+            /** @description What is unpaid of its invoices. */
+            open: components["schemas"]["Money"];
+            /** @description The part of `open` that is past its due date. */
+            overdue: components["schemas"]["Money"];
+            tax_number: string;
+        };
+        BillingAccountDetails: {
+            account: components["schemas"]["BillingAccount"];
+            /** @description Newest first. */
+            invoices: components["schemas"]["MonthlyInvoice"][];
+            /** @description The latest 1,000, newest first. */
+            payments: {
+                amount: components["schemas"]["Money"];
+                /** Format: date */
+                date: string;
+                payment_id: string;
+                /** Format: date-time */
+                recorded_at: string;
+                reference: string;
+                reversed: boolean;
+            }[];
+        };
+        BillingAccounts: {
+            accounts: components["schemas"]["BillingAccount"][];
+        };
+        BillingTerms: {
+            /** @description Whether sales can be charged to it; by default true. Refunds always go back to it. */
+            active?: boolean;
+            /** @description Whom invoices are addressed to. It needs an `address`. */
+            buyer: components["schemas"]["InvoiceBuyer"];
+            /**
+             * Format: int64
+             * @description In minor units: how much it may owe, invoiced or not.
+             */
+            credit_limit: number;
+            /** @description From an invoice's date to its due date. */
+            days_to_pay: number;
+            /** @description Where invoices are sent. */
+            email?: string;
+        };
         BlockSeats: {
             /** @description Station; default: the first. */
             from?: string;
@@ -10768,6 +11202,8 @@ export interface components {
             actions?: components["schemas"]["TicketActions"][];
             /** @description The id of its first order. */
             booking_id: string;
+            /** @description Of an imported booking, in the former system. */
+            former_reference?: string;
             /** @description Where its emails go now. Only for a guest who reads their own booking. */
             guest_email?: string;
             /** @description By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment. */
@@ -10899,6 +11335,13 @@ export interface components {
             history: components["schemas"]["StatementLine"][];
             /** @description True if `as_credit` is refused: a voucher or one of the operator's own tenders paid, a payment is disputed or reversed, or staff have corrected the email address. */
             no_credit?: boolean;
+            /** @description The orders that were charged to a billing account, if any. `paid` counts them, though the account pays later. Their refunds go to the tender `billing.account`. */
+            on_account?: {
+                /** @description The customer number. */
+                account: string;
+                name: string;
+                order_id: string;
+            }[];
             paid: components["schemas"]["Money"];
             /** @description What is still owed because a payment provider refused or failed to refund it. `refunded` counts it already, unless its payment came too late to buy anything. Absent without any. */
             refund_delayed?: components["schemas"]["Money"];
@@ -11120,7 +11563,7 @@ export interface components {
             url?: string;
         };
         CashDay: {
-            /** @description Fares that agencies' tasks and resellers paid from their funds, less those credited back. The ledger books them as cash, but they pass through no drawer. */
+            /** @description Fares that were charged to the accounts of agencies, resellers and customers who pay later, less those credited back. The ledger books them as cash, but they pass through no drawer. */
             agency_fares: components["schemas"]["Money"];
             /** @description Whether the day's ledger is closed. */
             closed: boolean;
@@ -11451,6 +11894,25 @@ export interface components {
             /** @description The service's response. */
             said: string;
         };
+        ChargeableAccounts: {
+            accounts: {
+                name: string;
+                number: string;
+            }[];
+        };
+        ChartOfAccounts: {
+            accounts: {
+                default_number: string;
+                name_en: string;
+                name_zh: string;
+                number: string;
+                /** @description What the account is for; the same for every operator. */
+                role: string;
+                /** @enum {string} */
+                type: "asset" | "liability" | "equity" | "revenue" | "expense";
+            }[];
+            tax_codes: components["schemas"]["TaxCode"][];
+        };
         ChartTicket: {
             /** @description The reference on the ticket. */
             booking_reference: string;
@@ -11575,7 +12037,7 @@ export interface components {
             days: {
                 books: {
                     /** @enum {string} */
-                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill" | "counter_tenders" | "agency_funds";
+                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals" | "vouchers" | "goodwill" | "counter_tenders" | "opening_balances" | "agency_funds";
                     balance: components["schemas"]["Money"];
                     change: components["schemas"]["Money"];
                 }[];
@@ -12663,6 +13125,8 @@ export interface components {
         };
         /** @description `network` */
         DraftNetwork: {
+            /** @description ISO 3166-1. Without it, that of the seller or else of the time zone. */
+            country?: string | null;
             currency: string;
             name: string;
             /**
@@ -13001,6 +13465,8 @@ export interface components {
             departures: components["schemas"]["BoardDeparture"][];
         };
         DriverPassenger: {
+            /** @description Of an imported booking, in the former system. */
+            former_reference?: string;
             /** @description Index into `stops`. */
             from: number;
             /** @description Empty if the ticket has none, or it was erased. */
@@ -13351,7 +13817,7 @@ export interface components {
         GoLiveStep: {
             done: boolean;
             /** @enum {string} */
-            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor";
+            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms";
         };
         Grant: {
             /** @description Only in the list, for callers who may grant roles over the whole operator. */
@@ -13480,6 +13946,18 @@ export interface components {
             remedy?: string;
             remedy_zh?: string;
         };
+        ImportProblem: {
+            /** @description A code from docs/reference/errors.md. */
+            code: string;
+            /** @description Empty for a whole row. */
+            column: string;
+            detail: string;
+            detail_zh: string;
+            /** @description From 1, as in a spreadsheet. 0: the whole file. */
+            line: number;
+            /** @description Empty for voucher codes and document numbers. */
+            value: string;
+        };
         /** @description What an import read. In a draft, each list has its first 100 findings, and one of every further reason. */
         ImportReport: {
             departures: number;
@@ -13507,6 +13985,22 @@ export interface components {
             services: number;
             stop_times: number;
             stops: number;
+        };
+        ImportResult: {
+            /** @description The bookings, passes, customers or vouchers that are new. */
+            added: number;
+            /** @description Those that are there already, and stay as they are. */
+            existing: number;
+            /** @description Headings that the table does not have. */
+            ignored_columns: string[];
+            /** @description False in a preview, and after a problem. */
+            imported: boolean;
+            problem_count: number;
+            /** @description At most 10,000, by line. */
+            problems: components["schemas"]["ImportProblem"][];
+            rows: number;
+            /** @description The opening balance of the new ones. */
+            value: components["schemas"]["Money"];
         };
         /** @description Changes of one kind that an import makes only if they are accepted. See docs/operations/changing-the-catalog.md. */
         ImportRisk: {
@@ -13537,13 +14031,17 @@ export interface components {
             buyer: string;
             /** @description Of a credit note: number of its invoice. */
             corrects: string | null;
+            /** @description The buyer's, in ISO 3166-1. */
+            country?: string;
             /** Format: date */
             date: string;
             /** @enum {string} */
             kind: "invoice" | "credit_note";
-            /** @description Year, then one after the other. */
+            /** @description Of a monthly invoice, such as `2026-12`. Its files are at `getMonthlyInvoiceFile`. */
+            month?: string;
+            /** @description Year, then one after the other. Test sales have a series of their own. */
             number: string;
-            /** @description The order that it belongs to. */
+            /** @description The order that it belongs to. Empty on a billing account's monthly invoice. */
             order_id: string;
             tax: components["schemas"]["Money"];
             /** @description Empty where none was given. */
@@ -13552,10 +14050,7 @@ export interface components {
         };
         InvoiceBuyer: {
             address?: string;
-            /**
-             * @description ISO 3166-1, two letters.
-             * @default CN
-             */
+            /** @description ISO 3166-1, two letters. Default: the country that ends the address, or else the operator's. */
             country?: string;
             /**
              * @description Of a new invoice and its credit notes; the operator's default if absent. Chinese invoices are also in English.
@@ -13836,7 +14331,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "monthly_invoice" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -13923,7 +14418,7 @@ export interface components {
         };
         LostGuestLink: {
             email: string;
-            /** @description The reference of any order of the booking. Case, spaces and dashes do not matter. */
+            /** @description The reference of any order of the booking, or its former one if it was imported. Case, spaces and dashes do not matter. */
             reference: string;
         };
         LowestFare: {
@@ -13989,6 +14484,33 @@ export interface components {
             currency: string;
             /** @description The number of decimals in `amount`, from ISO 4217: 0 for ISK, 3 for KWD. Absent when it is 2. */
             exponent?: number;
+        };
+        MonthlyInvoice: {
+            /** @description The customer number. */
+            account: string;
+            /** Format: date */
+            date: string;
+            /** Format: date */
+            due_date: string;
+            /** @description It was queued for the account's email address. */
+            emailed: boolean;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note";
+            /** @description Such as `2026-12`. */
+            month: string;
+            number: string;
+            /** @description What payments and credit notes have left of it. */
+            open: components["schemas"]["Money"];
+            overdue: boolean;
+            /** @description Negative for a credit note. */
+            total: components["schemas"]["Money"];
+        };
+        MonthlyInvoiceRun: {
+            /** @description A customer number. Left out: all accounts. */
+            account?: string;
+        };
+        MonthlyInvoices: {
+            invoices: components["schemas"]["MonthlyInvoice"][];
         };
         NameCorrection: {
             name: string;
@@ -14058,7 +14580,7 @@ export interface components {
             offices?: string[];
             /** @description 8 to 128 characters. */
             password: string;
-            /** @description With its country code, unless it is a mobile number of mainland China. */
+            /** @description With its country code, unless it is of the operator's country (in China, a mobile number). */
             phone?: string;
             /** @description The part that the user belongs to; by default the caller's. */
             scope?: string;
@@ -14082,6 +14604,20 @@ export interface components {
         NewApiClient: {
             /** @description What it is, or whose. */
             title: string;
+        };
+        NewBillingPayment: {
+            /**
+             * Format: int64
+             * @description In minor units. Negative for credit that you have paid back, up to the balance.
+             */
+            amount: number;
+            /**
+             * Format: date
+             * @description When the money arrived; not in the future. The statement has it on the day that it is recorded.
+             */
+            date: string;
+            /** @description As on the bank statement. */
+            reference: string;
         };
         NewCardOrder: {
             /**
@@ -14301,7 +14837,7 @@ export interface components {
             method: components["schemas"]["PaymentMethod"];
         };
         NewPhone: {
-            /** @description With the country code, unless it is a mobile number of mainland China. Separators and full-width digits do not matter. */
+            /** @description With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter. */
             phone: string;
         };
         NewPromoCode: {
@@ -14732,7 +15268,7 @@ export interface components {
                 zh: string;
             };
             /** @enum {string} */
-            type: "text" | "url" | "currency" | "zone" | "country" | "tax_rates" | "integer" | "choice";
+            type: "text" | "url" | "currency" | "zone" | "country" | "tax_rates" | "station_countries" | "border_crossings" | "integer" | "choice";
             /** @enum {string} */
             unit?: "seconds" | "minutes" | "hours" | "days" | "percent";
             /** @description In the catalog. */
@@ -15012,6 +15548,8 @@ export interface components {
             up_to_date: boolean;
         };
         OrderTimelineEntry: {
+            /** @description The version of the shop's terms that the buyer accepted: see `getTermsVersion`. */
+            accepted_terms?: number;
             /** @description The total of `held`, the deposit of `waitlisted`, what was paid, or what goes back. Left out if zero. */
             amount?: components["schemas"]["Money"];
             /** Format: date-time */
@@ -15396,7 +15934,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -15807,7 +16345,7 @@ export interface components {
             state: "active" | "ended" | "blocked" | "test" | "void";
         };
         /** @enum {string} */
-        RegisterKind: "gift_card" | "credit" | "goodwill" | "pass";
+        RegisterKind: "gift_card" | "credit" | "goodwill" | "pass" | "imported";
         RegisterLine: {
             amount?: components["schemas"]["Money"];
             /** Format: date-time */
@@ -15895,6 +16433,8 @@ export interface components {
             goodwill_given?: components["schemas"]["Money"];
             /** @description The prices of sold_tickets, with their extras, and of passes. */
             gross?: components["schemas"]["Money"];
+            /** @description Opening balances of vouchers. */
+            imported?: components["schemas"]["Money"];
             /** @description revenue + fees. */
             income?: components["schemas"]["Money"];
             /** @description `fare`, `extra`, `pass`, `pass_ride` or `gift_card`. */
@@ -15953,6 +16493,8 @@ export interface components {
             takings?: components["schemas"]["Money"];
             /** @description The tax that income contains. */
             tax?: components["schemas"]["Money"];
+            /** @description The country whose tax it is, as an ISO 3166-1 code. Empty for sales that are not subject to tax. */
+            tax_country?: string;
             /** @description The tax rate in thousandths. */
             tax_permille?: number;
             tender?: components["schemas"]["ReportLabel"];
@@ -16363,6 +16905,8 @@ export interface components {
             child_age_limit: number;
             /** @description Children cannot travel alone. */
             children_need_adult: boolean;
+            /** @description The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. */
+            country?: string;
             /** @description ISO 4217 code of all prices. */
             currency: string;
             /** @description The currency's number of decimals in ISO 4217: an amount is in units of 10 to the power of minus this. */
@@ -16475,13 +17019,30 @@ export interface components {
             source: string | null;
             version: number;
         };
-        SettingValue: string | number | {
+        SettingValue: string | number | ({
+            /** @description Where it is due, as an ISO 3166-1 code. Absent: in the seller's country. */
+            country?: string;
+            /** @description Only for rides in more than one country. */
+            cross_border?: boolean;
             /** Format: date */
             from: string;
             permille: number;
             /** @description Codes of the fares, extras and passes that it is for. Absent: the general rate. */
             products?: string[];
-        }[] | null;
+            /** @description Only for rides of at most this length within that country. */
+            up_to_km?: number;
+        } | {
+            /** @description ISO 3166-1. */
+            code: string;
+            stations: string[];
+        } | {
+            /** @description The codes of both stations. */
+            between: string[];
+            /** @description The distance in each country. */
+            km: {
+                [key: string]: number;
+            };
+        })[] | null;
         Shift: {
             /** @description The server opened it for cash taken outside a shift. Nothing is paid out of it. Opening a shift takes it over. */
             automatic: boolean;
@@ -16886,6 +17447,15 @@ export interface components {
             /** @description In any case. */
             username?: string;
         } | unknown | unknown;
+        TaxCode: {
+            code: string;
+            country: string;
+            permille: number;
+            /** @description In place of the accounts `fares`, `extras` and `passes`, for this rate. */
+            revenue_account?: string;
+            /** @description In place of the account `tax`, for this rate. */
+            tax_account?: string;
+        };
         /** @description A way to pay staff. */
         Tender: {
             /** @description `cash`, `card` or one of the operator's. A refund can also go to `agency.funds`. */
@@ -16924,6 +17494,14 @@ export interface components {
         /** @description docs/agencies/terminals.md */
         TerminalRequest: {
             [key: string]: unknown;
+        };
+        /** @description `text` is Markdown, in which HTML is plain text. */
+        TermsVersion: {
+            /** Format: date-time */
+            published_at: string;
+            text: components["schemas"]["ShopText"];
+            title: components["schemas"]["ShopText"];
+            version: number;
         };
         Ticket: {
             /**
@@ -17572,7 +18150,7 @@ export interface components {
         ReportFrom: string;
         /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
         ReportHeadings: "stable" | "display";
-        /** @description The language of a file. */
+        /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
         ReportLanguage: "zh" | "en";
         /** @description The most rows on a page. */
         ReportLimit: number;
@@ -18104,6 +18682,185 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getChartOfAccounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Every account, and every tax rate that has a code, was used or is in the catalog. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChartOfAccounts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putChartOfAccounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    accounts: {
+                        number: string;
+                        role: string;
+                    }[];
+                    tax_codes: components["schemas"]["TaxCode"][];
+                };
+            };
+        };
+        responses: {
+            /** @description The chart. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChartOfAccounts"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAccountingMonths: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description From the current month back to the first with a sale, at most 240. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        months: components["schemas"]["AccountingMonth"][];
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getAccountingMonth: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Such as `2027-01`. */
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The month. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountingMonthTotals"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    closeAccountingMonth: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Such as `2027-01`. */
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description The month, closed. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountingMonth"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    exportAccountingMonth: {
+        parameters: {
+            query?: {
+                /** @description The language of the Excel file. */
+                lang?: "zh" | "en";
+            };
+            header?: never;
+            path: {
+                /** @description Such as `2027-01`. */
+                month: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip archive. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -20935,6 +21692,311 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listBillingAccounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description By name. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccounts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createBillingAccount: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BillingTerms"];
+            };
+        };
+        responses: {
+            /** @description The account. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccount"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBillingAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccountDetails"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    updateBillingAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BillingTerms"];
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccount"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    recordBillingPayment: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The customer number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewBillingPayment"];
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccountDetails"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    reverseBillingPayment: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer number. */
+                number: string;
+                /** @description Its `payment_id`. */
+                payment: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description The account. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BillingAccountDetails"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBillingStatement: {
+        parameters: {
+            query?: {
+                /** @description For a file. */
+                format?: "csv" | "xlsx" | "pdf";
+                /** @description Language of the file. */
+                lang?: "zh" | "en";
+                /** @description Such as `2026-12`; by default this month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The customer number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The statement, whose `user` is the customer number. That of a month that is over never changes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountStatement"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    issueMonthlyInvoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MonthlyInvoiceRun"];
+            };
+        };
+        responses: {
+            /** @description Those that this request has issued. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MonthlyInvoices"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getMonthlyInvoiceFile: {
+        parameters: {
+            query?: {
+                /** @description `xml` is UBL 2.1 by EN 16931. */
+                format?: "pdf" | "xml";
+            };
+            header?: never;
+            path: {
+                /** @description The invoice's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                    "application/xml": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getAnyBooking: {
         parameters: {
             query?: never;
@@ -23341,6 +24403,31 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listChargeableAccounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Those that are active, by name. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChargeableAccounts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     createCounterCardOrder: {
         parameters: {
             query?: never;
@@ -23601,6 +24688,49 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    chargeBillingAccount: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccountCharge"];
+            };
+        };
+        responses: {
+            /** @description The order, with its tickets. */
+            200: {
+                headers: {
+                    /** @description true when this is a replay of the first response */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description The journal position that this response reflects; a later one on a replay. */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -25845,6 +26975,105 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    runImport: {
+        parameters: {
+            query?: {
+                /** @description Whether the buyers of the added bookings and passes get an email with their tickets. */
+                notify?: boolean;
+            };
+            header?: never;
+            path: {
+                kind: "bookings" | "passes" | "customers" | "vouchers";
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description What was imported, or why nothing was. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportResult"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    previewImport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: "bookings" | "passes" | "customers" | "vouchers";
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description What an import would do. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportResult"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getImportTemplate: {
+        parameters: {
+            query?: {
+                format?: "csv" | "xlsx";
+            };
+            header?: never;
+            path: {
+                kind: "bookings" | "passes" | "customers" | "vouchers";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A file with the headings. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listInvitations: {
         parameters: {
             query?: never;
@@ -27178,7 +28407,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27231,7 +28460,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27286,7 +28515,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27343,7 +28572,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27400,7 +28629,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27457,7 +28686,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27512,7 +28741,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27565,7 +28794,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27614,7 +28843,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27667,7 +28896,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27718,7 +28947,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -27769,7 +28998,7 @@ export interface operations {
                 from?: components["parameters"]["ReportFrom"];
                 /** @description Of a CSV file. `stable` ones never change, so the service's column is `Train`. `display` gives those of the other formats. */
                 headings?: components["parameters"]["ReportHeadings"];
-                /** @description The language of a file. */
+                /** @description The language of a file. Default: `zh` for an operator in China or whose shop is Chinese first, otherwise `en`. */
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
@@ -34373,6 +35602,31 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTermsVersion: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description From 1. */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TermsVersion"];
+                };
             };
             404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];

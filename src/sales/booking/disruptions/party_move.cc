@@ -21,6 +21,7 @@
 #include "sales/booking/orders/opening.h"
 #include "sales/booking/state/recorded_route.h"
 #include "sales/offer/extra_seats.h"
+#include "sales/offer/order_tax.h"
 #include "sales/offer/sale_terms.h"
 
 namespace chepiao {
@@ -92,7 +93,7 @@ result<leg_parts> seats_after_move(sale const& s,
 void drop_seat_fee(held_ticket& t) {
   auto& offer = t.offer.edit();
   auto const fare = t.price - offer.extras_price();
-  std::erase_if(offer.extras, std::mem_fn(&sold_extra::is_seat_fee));
+  remove_extras(offer, &sold_extra::is_seat_fee);
   t.price = fare + offer.extras_price();
   offer.forfeit = std::min(offer.forfeit, t.price);
 }
