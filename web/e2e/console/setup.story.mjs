@@ -76,7 +76,7 @@ export default async function ({ open, step, t, server, language }) {
     await owner.inspect('done')
     const settings = await owner.api('GET', '/settings')
     assert.deepEqual([settings.operator_name, settings.currency, settings.zone], Object.values(coastCoaches))
-    assert.deepEqual([settings.country, settings.languages], ['PT', ['en']])
+    assert.deepEqual([settings.country, settings.languages], ['PT', owner.language === 'zh' ? ['zh', 'en'] : ['en']])
     assert.equal(settings.presale_days, 180)
     const { journeys } = await owner.api('GET', `/journeys?from=${names[1]}&to=${names[2]}&date=${settings.last_date}`)
     assert.deepEqual(journeys.map(({ legs, classes, fares_assumed }) => [legs[0].service, classes[0].available, classes[0].price.amount, fares_assumed]), [['C1', 50, 670, false]])

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Inbox } from '../../../test/drill/guest-mail.mjs'
 import { run } from '../../../test/drill/server.mjs'
-import { apiClient, demoPassword } from '../console/harness.mjs'
+import { apiClient, demoPassword, signInToApi } from '../console/harness.mjs'
 import { startServer as startEmptyServer } from '../console/server.mjs'
 
 const feedOf = (trains) => ({
@@ -35,5 +35,6 @@ export async function startGtfsServer(trains) {
     const { code, out, err } = run(...command, '--data', data)
     if (code !== 0) await server.stop().then(() => assert.fail(out + err))
   }
+  await (await signInToApi(server.url, 'owner')).api('PUT', '/admin/languages', { languages: ['zh', 'en'] })
   return { ...server, inbox }
 }

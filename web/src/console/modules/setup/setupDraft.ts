@@ -35,11 +35,12 @@ export async function saveOperator(operator: Operator) {
   await draft.save('network', undefined, { ...operatorOf(operator), url }, etag)
 }
 
-// Where the country's language is Chinese, it is the passengers' default, which an operator who sets up in English may not read.
+// The shop's languages follow the country, unless only one of the country and the setup is in Chinese.
 export async function saveDefaultLanguage(): Promise<void> {
-  if (locale.value !== 'en' || offeredLanguages().join() !== 'zh,en' || !useAccessStore().may('setLanguages')) return
+  if (offeredLanguages().join() !== 'zh,en' || !useAccessStore().may('setLanguages')) return
   const { country } = await useWorkingDraft().get('network')
-  if (new Intl.Locale(`und-${country ?? 'CN'}`).maximize().language === 'zh') await put('/admin/languages', { body: { languages: ['en', 'zh'] } })
+  const speaksChinese = new Intl.Locale(`und-${country ?? 'CN'}`).maximize().language === 'zh'
+  if (speaksChinese !== (locale.value === 'zh')) await put('/admin/languages', { body: { languages: speaksChinese ? ['en', 'zh'] : ['zh', 'en'] } })
 }
 
 // The server's number of decimals, because browsers differ from ISO 4217 for some currencies.
