@@ -7,6 +7,7 @@
 
 #include "back_office/counter/cash_shifts.h"
 #include "platform/base/await_result.h"
+#include "sales/offer/earlier_tax.h"
 #include "server/v1/credit_note_job.h"
 #include "test/agency/reports/readers.h"
 #include "test/server/api/booking_shop.h"
@@ -342,9 +343,9 @@ TEST_F(counter_tenders, invoices_a_walk_in_and_credits_each_refund_unasked) {
   for (auto const& ticket : tickets_of(sold)) {
     counter(path_of(sold) + "/refunds", {{"ticket_ids", list(1, ticket)}});
     auto& server = world.backend();
-    api::v1::issue_credit_notes(
-        {server.accounts.service.invoices(), invoice_terms{}, trains.schedule, world.time.now()},
-        *server.read_model.orders, {});
+    api::v1::issue_credit_notes({server.accounts.service.invoices(), invoice_terms{},
+                                 trains.schedule, earlier_tax{}, world.time.now()},
+                                *server.read_model.orders, {});
   }
   auto const page = look("invoices?limit=2");
   expect_schema(page, "IssuedInvoices");
@@ -370,9 +371,10 @@ TEST_F(counter_tenders, credits_older_invoices_after_one_that_fails) {
         {.order = {0, 1}, .account = order.account, .year = 2026, .contents = {"unreadable"}},
         std::move(done));
   }));
-  EXPECT_THROW(api::v1::issue_credit_notes(
-                   {invoices, invoice_terms{}, trains.schedule, world.time.now()}, store, {}),
-               std::runtime_error);
+  EXPECT_THROW(
+      api::v1::issue_credit_notes(
+          {invoices, invoice_terms{}, trains.schedule, earlier_tax{}, world.time.now()}, store, {}),
+      std::runtime_error);
   EXPECT_EQ(invoices.of(order.order).size(), 2U);
 }
 

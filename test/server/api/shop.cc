@@ -6,6 +6,8 @@
 
 #include "agency/service/cloud.h"
 #include "identity/accounts/api_clients.h"
+#include "planning/catalog_versions/catalog_country.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/base/await_result.h"
 #include "retail/waiting_room/sale_gate.h"
 #include "test/server/small_server.h"
@@ -63,6 +65,8 @@ shared_catalog shop::catalog_of(small_world const& world) const {
 tax = [{ from = 2020-01-01, permille = 90 },
        { from = 2020-01-01, permille = 200, products = ["tandem", "luxury"] }]
 )";
+  made.country = country_of(made.content);
+  made.taxes = invoice_terms_of(made.content).taxes;
   return std::make_shared<catalog_snapshot const>(std::move(made));
 }
 
