@@ -171,7 +171,8 @@ result<outcome> hold(
                                  .expires_at = now + s.rules.limits.hold_time,
                                  .tickets = {},
                                  .channel = asked.channel,
-                                 .admitted = asked.admitted};
+                                 .admitted = asked.admitted,
+                                 .accepted_terms = asked.accepted_terms};
   reserved.tickets.reserve(asked.legs.size() * asked.passengers.size());
   for (auto i = std::size_t{0}; i < places.size(); ++i) {
     TRY(add_tickets(s, at, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i),
@@ -234,14 +235,15 @@ result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, inst
   auto const party = TRY(check_party(b, s.rules, asked));
   auto const places = TRY(check_legs(b, {s.rules, {asked.channel, now}}, asked));
   TRY(check_company(b, s, asked.account, party, places, std::nullopt));
-  return outcome{
-      .events = {order_cancelled{.order = old.order}, order_reserved{.order = asked.order,
-                                                                     .account = asked.account,
-                                                                     .money = old.money,
-                                                                     .expires_at = old.expires_at,
-                                                                     .tickets = std::move(kept),
-                                                                     .channel = asked.channel}},
-      .answer = recorded_result{.order = asked.order, .status = order_status::reserved}};
+  return outcome{.events = {order_cancelled{.order = old.order},
+                            order_reserved{.order = asked.order,
+                                           .account = asked.account,
+                                           .money = old.money,
+                                           .expires_at = old.expires_at,
+                                           .tickets = std::move(kept),
+                                           .channel = asked.channel,
+                                           .accepted_terms = asked.accepted_terms}},
+                 .answer = recorded_result{.order = asked.order, .status = order_status::reserved}};
 }
 
 }  // namespace
