@@ -16,6 +16,7 @@ export async function openOnCoachLine(open, server) {
   run('staff', 'appoint', account.username, '--data', server.program.data)
   const person = await open(account)
   await person.api('PATCH', '/admin/catalog/settings', { values: { name: 'Coast Coaches', currency: 'EUR', zone: 'Europe/Lisbon' } })
+  await person.api('PUT', '/admin/languages', { languages: ['zh', 'en'] })
   const stops = [{ station: 'LIS', depart: '08:00', km: 0 }, { station: 'CBR', arrive: '10:00', depart: '10:05', km: 200 }, { station: 'OPO', arrive: '11:30', km: 313 }]
   await activateEdits(person.api, [
     ...Object.entries({ LIS: 'Lisboa', CBR: 'Coimbra', OPO: 'Porto' }).map(([key, name]) => ({ collection: 'stations', key, value: { name } })),
