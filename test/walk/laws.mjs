@@ -275,7 +275,7 @@ const accounts = {
   'revenue is deferred until it is travelled': ofBooks('revenue'),
   "hledger's balances equal the ledger": ofBooks('ledger'),
   "hledger's balances equal the tax report": ofBooks('taxReport'),
-  'the books have the bank payments and the cash differences': ofBooks('payments'),
+  "the books have the bank payments, the school's debt and the cash differences": ofBooks('payments'),
 }
 
 const staff = {

@@ -16,6 +16,7 @@ const isNotRun = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? giv
 const isOfPastDay = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? given : rides).some((ride) => ride.day < tally.today && (kind === 'extras' || tally.hasLeft(ride)))
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
 const isAfterSale = (_, { given }) => Boolean(given)
+const mayNotConnect = (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request)
 const leavesLapChild = (_, { booking }) => booking?.tickets.some((ticket) => ticket.lap)
 
 /** A passenger's extras come along on every new leg. */
@@ -57,9 +58,9 @@ const reasons = {
   pass_blocked: (world, request) => world.isPassReversed(passOf(world, request)),
   journey_conflict: hasPass,
   ticket_exists: hasPass,
-  connection_broken: (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request),
+  connection_broken: mayNotConnect,
   overlapping_legs: isOutOfOrder,
-  return_before_outward: isAfterSale,
+  return_before_outward: mayNotConnect,
   seat_kept_for_extra: someRide((_, { seats }) => seats?.includes(extraTerms.wheelchair.seats[0])),
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
   already_refunded: someGiven((tally, ticket) => ticket.status === 'REFUNDED' && tally.isClosed(ticket)),

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { dateOf, monthOf } from '../company.mjs'
 import { sum } from '../prices.mjs'
 import { readReport } from '../reports.mjs'
+import { schoolCost, schoolPath } from '../school.mjs'
 import { agentFunds } from '../tasks.mjs'
 import { expectedPostings, openingLines } from './expected.mjs'
 import { downloadMonth } from './export.mjs'
@@ -75,11 +76,13 @@ function bookingFigures({ bookings }, postings, expected) {
   })
 }
 
-function paymentFigures({ kioskAccounts, school, closedShifts }, postings, balances) {
+function paymentFigures(world, postings, balances) {
+  const { kioskAccounts, school, closedShifts, stage } = world
   const miscounts = [...closedShifts.values()].map(({ id, surplus }) => ({ reference: `shift-${id}`, amount: surplus }))
   const differences = ofRoles(['cash'], postings).filter(({ event }) => event === 'cash_difference')
   return [
     ['the bank', totalOf(ofRoles(['bank'], balances)), agentFunds + sum(Object.values(kioskAccounts), ({ payments }) => payments) + school.payments],
+    ["the school's debt", totalOf(postings.filter(({ party }) => party === stage.schoolNumber)), schoolCost(world) - school.payments],
     ...figuresBy(({ reference }) => `the cash difference of ${reference}`, differences, miscounts),
   ]
 }
@@ -95,6 +98,8 @@ function chartFigure({ chart: current, closedMonths }, { month, postings }) {
 /** Exports every month, and returns the figures for each law on the books. */
 export async function readBooks(world) {
   const { call, stage, tally, closedMonths } = world
+  // Reading a statement credits the refunds that are due, which the server otherwise does once a minute.
+  await call('auditor', 'GET', `${schoolPath(world)}/statement`)
   const exports = []
   for (const month of tally.months) exports.push(await downloadMonth(world, month))
   const postings = exports.flatMap((each) => each.postings)

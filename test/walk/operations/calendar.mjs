@@ -5,6 +5,8 @@ import { startTime, until } from '../stage.mjs'
 async function skipTo(world, time) {
   const { open, stage, tally, passes } = world
   await stage.restartAt(time, 'kill')
+  // Its idempotency key has expired.
+  world.lastRequest = undefined
   // Guests who never paid are erased by then.
   for (const { isGuest, owner } of world.bookings.values()) if (isGuest) stage.tokens.delete(owner)
   const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept)
