@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { launch, lowCpuFlags } from '../browser.mjs'
 import { Checks } from '../checks.mjs'
-import { openPerson } from './harness.mjs'
+import { apiClient, openPerson, signInToApi } from './harness.mjs'
 import { translator } from './messages.mjs'
 
 function variantsToPlay({ variants = ['zh-desktop', 'en-phone'] }, options) {
@@ -38,12 +38,19 @@ export async function runStories(application, startServer) {
   return checks.report()
 }
 
+// The shop of a demo company outside China does not offer Chinese by itself.
+async function offerChinese({ url }) {
+  const { demo, languages } = await apiClient(url)('GET', '/settings')
+  if (demo && !languages.includes('zh')) await (await signInToApi(url, 'staff')).api('PUT', '/admin/languages', { languages: ['zh', 'en'] })
+}
+
 async function play({ application, browser, checks, server, skipsConsoleAxe }, story, name, variant) {
   const [language, device] = variant.split('-')
   const t = await translator(language)
   const people = []
   checks.begin(name, () => Promise.allSettled(people.map(({ failurePicture }) => failurePicture())))
   try {
+    if (language === 'zh' && application !== 'watch') await offerChinese(server)
     await story.default({
       server, language, device, t,
       step: (text, action) => checks.step(text, action),
