@@ -8,6 +8,7 @@ operations:
     route: GET /api/v1/admin/accounting/chart
     summary: Get the account numbers and tax codes of the postings
     permission: {zh: 查看会计科目, en: View the chart of accounts, roles: [finance, auditor]}
+    audit: status_only
     pool: console
     responses:
       200: {description: "Every account, and every tax rate that has a code, was used or is in the catalog.", schema: ChartOfAccounts}

@@ -119,6 +119,7 @@ operations:
     route: GET /api/v1/admin/counter/billing-accounts
     summary: List the billing accounts that a sale can be charged to
     permission: {zh: 查看可挂账的客户, en: List the accounts that can be charged, roles: [clerk]}
+    audit: status_only
     pool: counter
     responses:
       200: {description: "Those that are active, by name.", schema: ChargeableAccounts}

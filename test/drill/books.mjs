@@ -97,6 +97,7 @@ async function closeMonth(scene, check) {
     tax_codes: [{ country: 'de', permille: 190, code: 'DE19', tax_account: '3806', revenue_account: '4400' }],
   })
   await scene.restart(10)
+  await scene.owner.ok('PATCH', 'admin/catalog/settings', { values: { zone: 'America/New_York' } }) // where the sales were a day earlier
   await scene.owner.ok('POST', `${path}/closing`, {})
   const closed = await scene.export(scene.months[0])
   const numbers = new Set(csvRows(closed.files['postings.csv']).map((row) => `${row.role}/${row.tax_code} ${row.account}`))

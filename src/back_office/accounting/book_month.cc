@@ -21,9 +21,9 @@ service_day first_day_of(std::chrono::year_month month) {
   return {static_cast<std::int32_t>(std::chrono::sys_days{month / 1}.time_since_epoch().count())};
 }
 
-std::string zone_of_books(back_office_db& records, timetable const& schedule) {
+std::string zone_of_books(back_office_db& records, std::string const& otherwise) {
   auto fixed = read_books_basis(records).zone;
-  return fixed.empty() ? schedule.operator_zone : fixed;
+  return fixed.empty() ? otherwise : fixed;
 }
 
 }  // namespace
@@ -36,10 +36,14 @@ service_day book_month::first_day() const {
   return first_day_of(number);
 }
 
-book_months::book_months(back_office_db& records, timetable const& schedule, instant now)
+book_months::book_months(back_office_db& records,
+                         std::string const& zone_of_entries,
+                         timetable const& schedule,
+                         instant now)
     : records_{records},
       now_{now},
-      zone_name_{zone_of_books(records, schedule)},
+      zone_name_{zone_of_books(records,
+                               zone_of_entries.empty() ? schedule.operator_zone : zone_of_entries)},
       zone_{find_zone(zone_name_)} {
   if (zone_ == nullptr) throw std::runtime_error{"the books' time zone is unknown: " + zone_name_};
 }

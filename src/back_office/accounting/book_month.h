@@ -36,7 +36,8 @@ struct book_month {
 // sql::error.
 class book_months {
  public:
-  book_months(back_office_db&, timetable const&, instant now);
+  // The zone is that of the first closed month, or else of the entries, or else the timetable's.
+  book_months(back_office_db&, std::string const& zone_of_entries, timetable const&, instant now);
 
   // Refusal: invalid_month.
   result<book_month> find(std::string_view name) const;

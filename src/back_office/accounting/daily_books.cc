@@ -32,10 +32,9 @@ std::vector<tax_day> read_tax_days(sql::connection& db,
                                    service_day until,
                                    std::vector<payment_method> const& methods) {
   auto row = db.prepare(
-      "SELECT t.day, country, permille, sum(base), sum(tax), "
-      "EXISTS (SELECT 1 FROM book_upgrade u WHERE t.day < u.day), currency FROM book_tax_days t "
-      "WHERE t.day BETWEEN ? AND ? AND method " +
-      method_condition(methods) + " GROUP BY 1, 7, 2, 3 ORDER BY 1, 7, 2, 3");
+      "SELECT day, country, permille, sum(base), sum(tax), earlier, currency FROM book_tax_days "
+      "WHERE day BETWEEN ? AND ? AND method " +
+      method_condition(methods) + " GROUP BY 1, 7, 2, 3, 6 ORDER BY 1, 7, 2, 3, 6");
   auto out = std::vector<tax_day>{};
   for (fill(row, from.days, until.days); row.step();) {
     auto each = tax_day{.money = currency_at(row, 6)};

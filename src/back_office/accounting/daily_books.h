@@ -19,9 +19,10 @@ CREATE TABLE book_tax_days (
   method    INTEGER NOT NULL,  -- as in sales_days; that of test sales is the sandbox
   country   TEXT    NOT NULL,
   permille  INTEGER NOT NULL,
+  earlier   INTEGER NOT NULL,  -- 1: under a release that recorded no tax
   base      INTEGER NOT NULL,
   tax       INTEGER NOT NULL,
-  PRIMARY KEY (day, currency, method, country, permille)
+  PRIMARY KEY (day, currency, method, country, permille, earlier)
 ) STRICT, WITHOUT ROWID;
 -- Only the rows of today and later change.
 CREATE TABLE book_earnings (
@@ -33,8 +34,6 @@ CREATE TABLE book_earnings (
   base      INTEGER NOT NULL,
   PRIMARY KEY (day, currency, role, country, permille)
 ) STRICT, WITHOUT ROWID;
--- The day of the upgrade from a release that recorded no tax, if there was one.
-CREATE TABLE book_upgrade (day INTEGER NOT NULL) STRICT;
 )sql";
 
 // The account that owes revenue of this kind until it is earned.
@@ -53,7 +52,8 @@ struct tax_day {
   minor_units rounding{};
 };
 
-// By day, currency and rate; both days are included. Without methods, all sales but tests.
+// By day, currency and rate, twice on the day of an upgrade. Both days are included.
+// Without methods, all sales but tests.
 std::vector<tax_day> read_tax_days(sql::connection&,
                                    service_day from,
                                    service_day until,

@@ -9,8 +9,9 @@
 
 namespace chepiao::accounting {
 
-entry_builder::entry_builder(sql::connection& db)
-    : log_{db},
+entry_builder::entry_builder(sql::connection& db, instant upgraded_at)
+    : upgraded_at_{upgraded_at},
+      log_{db},
       tax_days_{db, "book_tax_days", {"base", "tax"}},
       earnings_{db, "book_earnings", {"base"}} {}
 
@@ -62,7 +63,8 @@ void entry_builder::sell(posted_order const& order,
   auto const method = order.is_test                             ? payment_method::sandbox
                       : order.method == payment_method::sandbox ? payment_method::counter
                                                                 : order.method;
-  tax_days_.add({today().days, order.money, method, line.rate.country, line.rate.permille},
+  tax_days_.add({today().days, order.money, method, line.rate.country, line.rate.permille,
+                 now() < upgraded_at_},
                 {base, tax});
   if (order.is_test) {
     post(account_role::test_money, minor_units{-tax});
@@ -101,6 +103,7 @@ void entry_builder::finish_entry() {
                                   [](posting const& each) { return each.amount > minor_units{}; });
     entry_.reference = *booking_ == order_id{} ? "" : to_text(reference_of(*booking_));
     log_.add(entry_);
+    has_entries_ = true;
   }
   entry_.postings.clear();
   entry_.party = {};

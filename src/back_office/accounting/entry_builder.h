@@ -14,7 +14,8 @@ namespace chepiao::accounting {
 // sums in step with them. Amounts are debits, or credits if negative.
 class entry_builder {
  public:
-  explicit entry_builder(sql::connection&);
+  // Tax has been recorded with the sale since `upgraded_at`.
+  entry_builder(sql::connection&, instant upgraded_at);
 
   void begin_record(instant at, service_day today);
   service_day today() const { return entry_.day; }
@@ -42,14 +43,17 @@ class entry_builder {
 
   // Cash shifts depend on the same store, so an unbalanced entry is logged and does not stop it.
   void finish_entry();
+  bool has_entries() const { return has_entries_; }  // of this object
   void flush();
 
  private:
+  instant upgraded_at_;
   entry_log log_;
-  sum_table<2, std::int32_t, currency, payment_method, std::string, std::int32_t> tax_days_;
+  sum_table<2, std::int32_t, currency, payment_method, std::string, std::int32_t, bool> tax_days_;
   sum_table<1, std::int32_t, currency, account_role, std::string, std::int32_t> earnings_;
   accounting_entry entry_;
   std::optional<order_id> booking_;  // none: no entry is begun
+  bool has_entries_ = false;
 };
 
 }  // namespace chepiao::accounting

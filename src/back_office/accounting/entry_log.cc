@@ -45,6 +45,10 @@ entry_block read_entry_block(sql::connection& db, service_day day, std::int64_t 
   return out;
 }
 
+std::string zone_of_entries(sql::connection& db) {
+  return db.query_text("SELECT ifnull(max(zone), '') FROM book_zone");
+}
+
 std::optional<service_day> first_entry_day(sql::connection& db) {
   auto row = db.prepare("SELECT day FROM book_entries ORDER BY day LIMIT 1");
   if (!row.step()) return std::nullopt;

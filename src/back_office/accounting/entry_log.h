@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "back_office/accounting/entry.h"
@@ -20,6 +21,8 @@ CREATE TABLE book_entries (
   entries  BLOB    NOT NULL
 ) STRICT;
 CREATE INDEX book_entries_by_day ON book_entries (day);
+-- The time zone of their days, from the first entry on.
+CREATE TABLE book_zone (zone TEXT NOT NULL) STRICT;
 )sql";
 
 // Appends entries in blocks, so that a sale costs no row of its own.
@@ -44,6 +47,9 @@ struct entry_block {
 
 // The day's next block after that number.
 entry_block read_entry_block(sql::connection&, service_day, std::int64_t after);
+
+// Empty until there is an entry.
+std::string zone_of_entries(sql::connection&);
 
 // The first day with an entry.
 std::optional<service_day> first_entry_day(sql::connection&);

@@ -9,13 +9,14 @@
 #include "back_office/accounting/daily_books.h"
 #include "back_office/accounting/pass_earnings.h"
 #include "catalog/timetable/zone_time.h"
+#include "platform/db/values.h"
 #include "sales/event/agency_payment.h"
 
 namespace chepiao::accounting {
 namespace {
 
-service_day day_in_books(books_basis const& basis, timetable const& schedule, instant at) {
-  auto const* const zone = basis.zone.empty() ? nullptr : find_zone(basis.zone);
+service_day day_in_books(std::string const& name, timetable const& schedule, instant at) {
+  auto const* const zone = name.empty() ? nullptr : find_zone(name);
   return zone == nullptr ? schedule.today(at) : calendar_day_of(*zone, at);
 }
 
@@ -31,36 +32,34 @@ std::vector<tax_line> posted_lines(held_ticket const& ticket) {
 }  // namespace
 
 std::string posting_fold::schema(books_basis const& basis, timetable const& schedule) {
-  auto text = fmt::format("-- The books, in {}\n{}{}{}{}",
-                          basis.zone.empty() ? schedule.operator_zone : basis.zone, kEntryLogSchema,
-                          kDailyBooksSchema, kPaymentAccountSchema,
-                          live_order_table<posted_order>::schema());
-  if (!basis.earlier.rules.rates.empty()) {
-    text += fmt::format("INSERT INTO book_upgrade VALUES ({});\n",
-                        day_in_books(basis, schedule, basis.earlier.until).days);
-  }
-  return text;
+  return fmt::format("-- The books in {}, with earlier rates until {}\n{}{}{}{}",
+                     basis.zone.empty() ? schedule.operator_zone : basis.zone,
+                     basis.earlier.until.time_since_epoch().count(), kEntryLogSchema,
+                     kDailyBooksSchema, kPaymentAccountSchema,
+                     live_order_table<posted_order>::schema());
 }
 
 posting_fold::posting_fold(sql::connection& db,
                            books_basis basis,
                            live_catalog const& catalog,
                            reported_facts reported)
-    : basis_{std::move(basis)},
+    : db_{db},
+      basis_{std::move(basis)},
+      zone_{zone_of_entries(db)},
       catalog_{catalog},
       reported_{std::move(reported)},
       orders_{db},
       payments_{db},
-      books_{db} {}
+      books_{db, basis_.earlier.until} {}
 
 void posting_fold::begin(record const& decided) {
   // A day begins on a whole second, and looking it up is slow.
   auto const is_same_second =
       std::chrono::floor<seconds>(decided.at) == std::chrono::floor<seconds>(books_.now());
-  books_.begin_record(decided.at,
-                      is_same_second
-                          ? books_.today()
-                          : day_in_books(basis_, catalog_.current()->schedule(), decided.at));
+  books_.begin_record(decided.at, is_same_second
+                                      ? books_.today()
+                                      : day_in_books(zone_.empty() ? basis_.zone : zone_,
+                                                     catalog_.current()->schedule(), decided.at));
   record_ = &decided;
 }
 
@@ -70,6 +69,11 @@ void posting_fold::apply(event const& happened) {
 
 void posting_fold::end() {
   books_.finish_entry();
+  // A later change of the catalog's zone must not leave days of two zones in one store.
+  if (zone_.empty() && books_.has_entries()) {
+    zone_ = basis_.zone.empty() ? catalog_.current()->schedule().operator_zone : basis_.zone;
+    run_once(db_, "INSERT INTO book_zone VALUES (?)", zone_);
+  }
 }
 
 void posting_fold::flush() {

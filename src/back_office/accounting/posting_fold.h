@@ -76,7 +76,9 @@ class posting_fold {
   std::optional<payment_accounts::row> account_of_payment(payment_id);
   payment_captured const* capture_of(order_id) const;  // in this record
 
+  sql::connection& db_;
   books_basis const basis_;
+  std::string zone_;  // as stored
   live_catalog const& catalog_;
   reported_facts const reported_;
   live_order_table<posted_order> orders_;  // for good, since staff can refund at any time

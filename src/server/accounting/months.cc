@@ -6,6 +6,7 @@
 
 #include "back_office/accounting/entry_log.h"
 #include "back_office/reporting/reporting_store.h"
+#include "back_office/reports/refusals.h"
 #include "contract/accounting.h"
 #include "identity/accounts/identity.h"
 #include "server/accounting/endpoints.h"
@@ -19,7 +20,7 @@ namespace chepiao::api::books {
 namespace {
 
 accounting::book_months months_of(request_context const& c) {
-  return {c.records, c.schedule, c.time.now()};
+  return {c.records, c.sums.read(accounting::zone_of_entries), c.schedule, c.time.now()};
 }
 
 contract::AccountingMonth month_json(request_context const& c,
@@ -73,6 +74,7 @@ result<contract::AccountingMonthTotals> get_month(request_context const& c) {
 }
 
 result<contract::AccountingMonth> close_month(request_context const& c, contract::Empty const&) {
+  if (!c.sums.catch_up()) return refuse(refusal_code::report_not_ready);
   return month_json(c, TRY(months_of(c).close(c.path(), c.caller)));
 }
 

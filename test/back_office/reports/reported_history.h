@@ -13,8 +13,8 @@
 #include "back_office/reports/group_names.h"
 #include "back_office/reports/report_builder.h"
 #include "back_office/reports/sales_fold.h"
-#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/journal/memory_log.h"
+#include "retail/documents/invoice_terms.h"
 #include "test/sales/engine/desk.h"
 #include "test/support/temporary_folder.h"
 #include "test/support/world_catalog.h"
@@ -102,7 +102,9 @@ class reported_history {
   // The history counts as that of a release that recorded no tax.
   accounting::books_basis basis() const {
     auto const far_ahead = instant{std::chrono::years{200}};
-    return {.earlier = {far_ahead, invoice_terms_of(catalog.current()->content).taxes}};
+    auto const terms = catalog.current()->content.invoice_terms;
+    if (terms.empty()) return {};
+    return {.earlier = {far_ahead, invoice_terms::parse(terms, "invoices.toml").taxes}};
   }
 
   std::mutex mutex_;

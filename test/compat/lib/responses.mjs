@@ -24,7 +24,7 @@ const growing = [
   [/^agency\/price-list$/, /\.prices$/],
   [/^admin\/(agency|catalog)\/settings$/, /^\.settings$/],
   [/^(me\/notification-channels|agency\/notice-preferences)$/, /^\.kinds$/],
-  [/^admin\/reports\/(sales|tax)\?/, /^\.columns$/],
+  [/^admin\/reports\/(sales|tax|vouchers)\?/, /^\.columns$/],
 ]
 
 function matches(rules, path) {

@@ -121,8 +121,9 @@ promo_share take(wire::PromoShare const& in) {
 }
 
 tax_rate take(bool present, wire::TaxRate const& in) {
-  require(present && known(in).permille() <= kTaxPermilleMax, "event: a tax rate out of range");
-  return {in.country(), static_cast<std::int32_t>(in.permille())};
+  require(present && known(in).permille() >= 0 && in.permille() <= kTaxPermilleMax,
+          "event: a tax rate out of range");
+  return {in.country(), in.permille()};
 }
 
 sale_tax take(bool present, wire::SaleTax const& in) {
@@ -957,8 +958,8 @@ payment_captured take(wire::PaymentCaptured const& in) {
       .method = from_wire(in.method(), payment_method::voucher),
       .amount = minor_units{in.amount()},
       .is_test = in.test(),
-      .is_opening = in.opening(),
-      .announces_opening = in.announces_opening(),
+      .is_opening = narrow<bool>(in.opening()),
+      .announces_opening = narrow<bool>(in.announces_opening()),
   };
 }
 

@@ -48,7 +48,7 @@ void put(wire::CodedName* out, coded_name const& in) {
 
 void put(wire::TaxRate* out, tax_rate const& in) {
   out->set_country(in.country);
-  out->set_permille(static_cast<std::uint32_t>(in.permille));
+  out->set_permille(in.permille);
 }
 
 void put(wire::SaleTax* out, sale_tax const& in) {
@@ -493,8 +493,8 @@ struct put_event {
     to->set_method(to_wire<wire::PaymentMethod>(in.method));
     to->set_amount(count(in.amount));
     to->set_test(in.is_test);
-    to->set_opening(in.is_opening);
-    to->set_announces_opening(in.announces_opening);
+    to->set_opening(in.is_opening ? 1U : 0U);
+    to->set_announces_opening(in.announces_opening ? 1U : 0U);
   }
   void operator()(order_ticketed const& in) const {
     put(out->mutable_order_ticketed()->mutable_order(), in.order);

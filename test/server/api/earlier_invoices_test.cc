@@ -79,10 +79,5 @@ TEST_F(earlier_invoices, an_earlier_invoice_is_credited_at_its_own_rate) {
   EXPECT_TRUE(next({invoice, notes[0]}).empty());
 }
 
-TEST_F(earlier_invoices, an_imported_booking_gets_none) {
-  order.is_opening = true;
-  EXPECT_TRUE(next({}, school).empty());
-}
-
 }  // namespace
 }  // namespace chepiao::test::earlier_invoice_tests

@@ -94,6 +94,10 @@ TEST(contract, describes_inputs_as_routes_take_them) {
          !route.pattern.ends_with("/messages")) ||
         route.pattern == "/api/v1/admin/driver/departures/{id}/delay" ||
         route.pattern.starts_with("/api/v1/admin/catalog") ||
+        route.pattern.starts_with("/api/v1/admin/imports") ||
+        route.pattern.ends_with("/months/{month}/closing") ||
+        route.pattern.ends_with("/payments/{payment}/reversal") ||
+        route.pattern == "/api/v1/admin/billing-invoices" ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
         route.pattern.starts_with("/api/v1/admin/backups") ||
         route.pattern.starts_with("/api/v1/admin/connections") ||

@@ -167,6 +167,12 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.contains("/billing-") && r.pattern.contains('{')) {
     return {{"a billing account or invoice that is not there", "nothing", ""}};
   }
+  if (r.pattern.ends_with("/charge")) {
+    return {{"an order, for a billing account that is not there", all.orders.front().id, ""}};
+  }
+  if (r.pattern.ends_with("/terms/{number}")) {
+    return {{"terms that are not there", "", ""}};
+  }
   if (r.pattern.contains("/resellers/{name}")) {
     return {{"a reseller that is not there", "nothing", ""}};
   }

@@ -7,7 +7,7 @@ export default {
     'segment-load': 'Load', 'unmet-demand': 'Unmet demand', 'tax': 'Tax', 'products': 'Product sales', 'vouchers': 'Voucher balances', 'tenders': 'Tenders', 'staff': 'Staff',
   },
   about: {
-    'sales': 'Net tickets = tickets sold − tickets refunded + net from changes. Net from changes is the tickets that changes issued less those they took back, as when one leg becomes two, or a cancelled and refunded leg is rebooked. Revenue matches the ledger, and excludes fees. Refunds and changes count on the day they are made.',
+    'sales': 'Net tickets = tickets sold − tickets refunded + net from changes. Net from changes is the tickets that changes issued less those they took back, as when one leg becomes two, or a cancelled and refunded leg is rebooked. Revenue includes tax and excludes fees. An imported booking is no sale, but its refund counts. Refunds and changes count on the day they are made.',
     'revenue': 'Revenue = gross sales + change difference − refunded − refund fees. Income = revenue + fees. Reversals are shown apart, and not taken off.',
     'refunds': 'Refunds and changes count on the day they are made. Disruption includes the free refunds that passengers take while a journey of their booking is disrupted. A late payment arrived after its order had ended, and goes back in full.',
     'channels': 'Changes and refunds count for the channel and payment method of the original order.',
@@ -15,7 +15,7 @@ export default {
     'segment-load': 'Load is the share of seats taken, averaged over segments. Empty departures count, and cancelled ones do not. Choose a departure to see its segments.',
     'unmet-demand': 'Waitlist passengers who paid a deposit and have no seats, by the day they joined and their first choice. Searches and sold-out refusals are not counted.',
     'tax': 'The tax that was recorded with each sale, by country and rate, less that of refunds. Changing a rate does not change past figures.',
-    'products': 'What was sold, less refunds and changes. Revenue matches the ledger. A gift card becomes revenue only when it is spent.',
+    'products': 'What was sold, less refunds and changes. A gift card becomes revenue only when it is spent.',
     'tenders': 'What staff and payment providers took and paid out. Vouchers and chargebacks are not included.',
     'vouchers': 'Outstanding is what all vouchers are worth at the end of the period. Gift cards, goodwill, refunds as credit and returns raise it; redeeming and voiding lower it.',
     'staff': 'The sales that each employee voided, the refunds they made, and their goodwill: vouchers, fees given back and additions to balances. An approved request counts for who requested it.',
