@@ -42,6 +42,7 @@
 #include "platform/db/open_database.h"
 #include "platform/db/reader_pool.h"
 #include "platform/db/sql.h"
+#include "platform/text/ascii.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
@@ -87,6 +88,12 @@ struct sign_in_request {
   attempt_limit::pair_key attempt{};
   answer_to<session> answer;
 };
+
+// The name under which attempts to sign in count. All spellings of an email address share one,
+// because they find the same imported customer.
+std::string counted_name(std::string const& username) {
+  return lower_case(normal_email(username).value_or(username));
+}
 
 }  // namespace
 
@@ -223,7 +230,7 @@ void identity::impl::sign_in(sign_in_request& request) {
   }
   attempts.succeeded(request.attempt);
   // Guesses at codes count wherever they come from: whoever makes them knows the password.
-  auto const guess = attempt_limit::key_of(request.shown.username, "code");
+  auto const guess = attempt_limit::key_of(counted_name(request.shown.username), "code");
   if (!attempts.admit(guess, time.now())) {
     request.answer(refuse(refusal_code::too_many_attempts));
     return;
@@ -336,7 +343,7 @@ void identity::sign_in(credentials shown, visitor from, bool renewed, answer_to<
   // No password is longer; what is will not match, but it does not hold the memory of a queue
   // either.
   shown.password.resize(std::min(shown.password.size(), kStoredPasswordBytesMax + 1));
-  auto const attempt = attempt_limit::key_of(shown.username, from.peer);
+  auto const attempt = attempt_limit::key_of(counted_name(shown.username), from.peer);
   auto request = std::make_shared<sign_in_request>(std::move(shown), std::move(from), renewed,
                                                    attempt, std::move(answer));
   if (!impl_->attempts.admit(request->attempt, impl_->time.now())) {
