@@ -97,7 +97,9 @@ actions:
   claimAnyCompensation: {en: "{claim/claimed} compensation for a delay in booking {booking}", zh: "为预订 {booking} 领取晚点补偿"}
   setCompensationScheme: {en: "{change/changed} the compensation scheme", zh: "修改晚点补偿方案"}
   setDepartureCause: {en: "{record/recorded} the cause of the delay of {path.0:departure}", zh: "登记 {path.0:departure} 的晚点原因"}
-  runImport: {en: "{send/sent} a file of {path.0:term} for moving in", zh: "提交{path.0:term}迁入文件"}
+  runImport:
+    en: "{send/sent} a file of {path.0:term} for moving in[{result.imported=true} (imported: {result.added}, failed: {result.problem_count})|{result.imported=true} (imported: {result.added})]"
+    zh: "提交{path.0:term}迁入文件[{result.imported=true}（已迁入 {result.added} 项，失败 {result.problem_count} 项）|{result.imported=true}（已迁入 {result.added} 项）]"
   createPromoCode: {en: "{create/created} [the promo code {result.code}|a promo code]", zh: "创建优惠码[ {result.code}]"}
   editPromoCode: {en: "{change/changed} the promo code {path.0}", zh: "修改优惠码 {path.0}"}
   disablePromoCode: {en: "{switch/switched} off the promo code {path.0}", zh: "停用优惠码 {path.0}"}
@@ -325,6 +327,8 @@ actions:
     zh: "作废 {path.0:departure} 的一笔车上售票[，预订 {booking}，金额 {result.total:money}]"
 
 routine:
+  getChartOfAccounts: {en: "{view/viewed} the chart of accounts", zh: "查看会计科目"}
+  listChargeableAccounts: {en: "{list/listed} the accounts that can be charged", zh: "查看可挂账的客户"}
   getDepartureDrivers: {en: "{view/viewed} the drivers of {path.0:departure}", zh: "查看 {path.0:departure} 的司机"}
   listDriverDepartures: {en: "{list/listed} their own departures", zh: "查看自己的班次"}
   scanOnBoard: {en: "{scan/scanned} a ticket on board {path.0:departure}", zh: "在 {path.0:departure} 扫码检票"}

@@ -37,6 +37,7 @@ operations:
     route: POST /api/v1/admin/imports/{kind}
     summary: Import bookings, passes, customers or vouchers as opening balances
     description: "With a problem in any row, nothing is imported and `imported` is false. What an earlier import brought is skipped.
+      If an order fails while the others are being confirmed, `imported` is true, `problems` names it, and `added` and `value` leave it out.
       After a 503 or a lost response, send the file again to finish the import."
     permission: {zh: 迁入订单、通票、客户和代金券, en: "Import bookings, passes, customers and vouchers", roles: []}
     audit: with_summary
@@ -57,16 +58,46 @@ operations:
 schemas:
   ImportResult:
     type: object
-    required: [imported, rows, added, existing, value, problem_count, problems, ignored_columns]
+    required: [imported, rows, added, existing, value, problem_count, problems, ignored_columns, sample]
     properties:
-      imported: {type: boolean, description: "False in a preview, and after a problem."}
+      imported: {type: boolean, description: "False in a preview, and if a problem prevented the import."}
       rows: {type: integer}
       added: {type: integer, description: "The bookings, passes, customers or vouchers that are new."}
       existing: {type: integer, description: "Those that are there already, and stay as they are."}
-      value: {$ref: Money, description: The opening balance of the new ones.}
+      value: {$ref: Money, description: "The opening balance of the new ones, with tax."}
       problem_count: {type: integer}
       problems: {type: array, items: {$ref: ImportProblem}, description: "At most 10,000, by line."}
       ignored_columns: {type: array, items: {type: string}, description: Headings that the table does not have.}
+      sample: {type: array, items: {$ref: ImportSampleRow}, description: How the first ten new rows were read.}
+
+  ImportSampleRow:
+    type: object
+    required: [line, reference, name]
+    properties:
+      line: {type: integer}
+      reference: {type: string, description: "A customer's email address. Empty for a voucher."}
+      name: {type: string}
+      value: {$ref: Money, description: "A ticket's price, or what is left of a pass or voucher."}
+      ride: {$ref: ImportSampleRide}
+      pass: {$ref: ImportSamplePass}
+
+  ImportSampleRide:
+    type: object
+    required: [service, departs_at, from, to, seat]
+    properties:
+      service: {type: string}
+      departs_at: {type: string, format: date-time, description: In the local time of the station.}
+      from: {type: string, description: The station's name.}
+      to: {type: string}
+      seat: {type: string, description: "After its coach and a slash, if there are several. Empty for any free seat."}
+
+  ImportSamplePass:
+    type: object
+    required: [product, first_day, last_day]
+    properties:
+      product: {type: string, description: Its code.}
+      first_day: {type: string, format: date, description: Today at the earliest.}
+      last_day: {type: string, format: date}
 
   ImportProblem:
     type: object

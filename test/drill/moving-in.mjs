@@ -126,6 +126,23 @@ async function previews(check, company) {
   }
 }
 
+async function headingsAndAmounts(check, company) {
+  const shown = ({ sample }) => sample.map(({ line, reference, name, value, ride }) => [line, reference, name, value.amount, ride.service, ride.departs_at, ride.seat].join(' ')).join()
+  const { journeys: [{ legs: [leg] }] } = await company.ok('GET', 'journeys?from=MUC&to=SZG&date=2030-03-12')
+  const expected = `2 D-1 Jo 2380 L101 ${leg.departs_at} 3A`
+  const german = await company.send('bookings/preview', table('Buchungsnr.;Datum;REISEDATUM;Linie;Von;Nach;Fahrgast;Preis;Sitzplatz', 'D-1;01.02.2030;12.03.2030;L101;MUC;SZG;Jo;23,80 €;3a'))
+  check('German headings are read, and the preview shows how', shown(german) === expected && german.sample[0].ride.to === leg.to.name, JSON.stringify([german, leg]))
+  check('of two headings for a column, the vaguer is named as not read', german.ignored_columns.join() === 'Datum')
+  const chinese = await company.send('bookings/preview', table('订单号,乘车日期,班次,出发站,到达站,姓名,票价,座位号', 'D-1,2030年3月12日,L101,MUC,SZG,Jo,23.80,3A'))
+  check('so are Chinese headings', shown(chinese) === expected, JSON.stringify(chinese))
+
+  const amounts = ['23,80\u00A0€', '€23.80', 'EUR 23,80', '23,80 Euro', '1.000,00 €', '$23.80', '23,80 CHF', '¥23.80', '-€5', '1.000 €', '€', '1.250']
+  const read = await company.send('vouchers/preview', table('Gutscheincode;Guthaben', ...amounts.map((amount, i) => `CODE-${i};${amount}`)))
+  check('an amount may name the currency', read.sample.map(({ value }) => value.amount).join() === '2380,2380,2380,2380,100000', JSON.stringify(read))
+  check('but no other, and must be clear', problemsOf(read) === [7, 8, 9, 10, 11, 12, 13].map((line) => `${line} balance amount_invalid`).join(', '), problemsOf(read))
+  check('the preview shows no code', !JSON.stringify(read).includes('CODE-'))
+}
+
 async function movingIn(check, company) {
   const before = await company.totals('sales')
   check('a preview imports nothing', countsOf(await company.send('customers/preview', customers)) === 'false 2 0')
@@ -167,6 +184,9 @@ async function livingOn(check, company, kim) {
   const ana = (await company.ok('POST', 'sessions', { username: 'Ana@example.org', password: 'a-new-password-1' }, null)).token
   const own = (await company.ok('GET', 'orders', undefined, ana)).orders
   check('a customer sets a password, and has her booking and her pass', own.length === 2, JSON.stringify(own))
+  const guesses = []
+  for (let i = 0; i < 8; ++i) guesses.push((await company.call('POST', 'sessions', { username: `ben@example.org${' '.repeat(i)}`, password: 'a-wrong-password' }, null)).body.code)
+  check('all spellings of an address share the delay after wrong passwords', guesses[0] === 'wrong_credentials' && guesses.includes('too_many_attempts'), guesses.join())
   const ride = async (on) => {
     const held = await company.hold(on, undefined, ana, { name: 'Ana Müller', pass_id: own.find(({ card }) => card).order_id })
     return held.body.code ?? (await company.client.pay(ana, held.body.order_id)).body.total.amount
@@ -238,6 +258,62 @@ async function interruptions(check, company) {
   check('with each booking once', (await company.ride(company.clock.date(18))).free === 48 && orders.map(({ status }) => status).join() === 'TICKETED', JSON.stringify(orders))
 }
 
+async function cancel(company, on) {
+  await company.ok('POST', `admin/departures/${(await company.ride(on)).leg.departure_id}/cancel`, {})
+}
+
+// Rows on the evening coach, which the other imports leave empty.
+const fillers = (company, prefix) => Array.from({ length: manyCount }, (_, i) => `${prefix}${i},${company.clock.date(30 + Math.floor(i / 40))},L102,SZG,MUC,Rider,10,,`)
+const otherFare = 'flex'
+const fareHeader = 'reference,date,service,from,to,name,price,seat,fare'
+
+async function correctionsAfterCrash(check, skip, company) {
+  // The marker is in a later batch than `rows`, whose holds are therefore durable when its seat goes.
+  const rest = fillers(company, 'F')
+  const file = (...rows) => table(fareHeader, ...rows, ...rest.slice(0, 600), 'E-4,2030-03-18,L101,MUC,SZG,Marker,10,,', ...rest.slice(600))
+  const row = (reference, rest, on = '2030-03-16') => `${reference},${on},L101,MUC,SZG,Ed Ited,${rest}`
+  const doomed = row('E-0', '10,,', '2030-03-17')
+  const killed = company.send('bookings', file(doomed, row('E-1', '10,7A,'), row('E-2', '10,,'), row('E-3', '10,8A,')))
+  await untilSeatsGo(company, '2030-03-18', killed)
+  await company.kill()
+  await company.start()
+  const corrected = [row('E-1', '11,7A,'), row('E-2', '12,,'), row('E-3', `10,8A,${otherFare}`)]
+  const preview = await company.send('bookings/preview', file(doomed, ...corrected))
+  if (preview.existing > 0) return skip('corrections after a crash', 'the import was confirming before it could be killed')
+  const { free } = await company.ride('2030-03-16')
+  check('an edited row may keep the seat of its own hold', problemsOf(preview) === '' && free === 46, `${free} ${problemsOf(preview)}`)
+
+  await cancel(company, '2030-03-17')
+  const refused = await company.send('bookings', file(doomed, ...corrected))
+  check('while a hold cannot be confirmed, none is', !refused.imported && problemsOf(refused) === '2 date departure_cancelled', problemsOf(refused))
+  const finished = await company.send('bookings', file(...corrected))
+  check('without its row, all are', countsOf(finished) === `true ${manyCount + 4} 0`, problemsOf(finished))
+  const tickets = []
+  for (const reference of ['E-1', 'E-2', 'E-3']) tickets.push((await company.booking(reference)).orders[0].tickets[0])
+  const [first, second, third] = tickets
+  check('with the corrected prices and fare', first.seat === '7A' && first.price.amount === 1100 && second.price.amount === 1200 && third.product?.code === otherFare, JSON.stringify(tickets))
+  check('and the outdated holds are released', (await company.ride('2030-03-16')).free === 46)
+}
+
+// The cancellation may come before, during or after the confirmations.
+async function cancellationMeanwhile(check, company) {
+  const rows = Array.from({ length: manyCount }, (_, i) => `M${i},${company.clock.date(130 + Math.floor(i / 40))},L102,SZG,MUC,Rider,10`)
+  const { leg } = await company.ride('2030-03-21')
+  const importing = company.send('bookings', table(header, 'M-FIRST,2030-03-19,L101,MUC,SZG,Mo First,10', ...rows, 'M-LAST,2030-03-21,L101,MUC,SZG,Mo Last,10'))
+  let isOver = false
+  void importing.catch(() => {}).finally(() => (isOver = true))
+  while (!isOver && (await company.booking('M-FIRST'))?.orders[0].status !== 'TICKETED');
+  await company.ok('POST', `admin/departures/${leg.departure_id}/cancel`, {})
+  const result = await importing
+  const failed = result.problem_count
+  const added = manyCount + 2 - failed
+  const isTrue = result.imported && result.added === added && result.value.amount === added * 1000 && ['', `${manyCount + 3} reference departure_cancelled`].includes(problemsOf(result))
+  check(`a cancellation ${failed ? 'during' : 'after'} the confirmations leaves a true count`, isTrue, JSON.stringify(result))
+  const { entries } = await company.ok('GET', 'admin/logbook?limit=100')
+  const logged = JSON.parse(entries.find(({ what }) => what.endsWith('imports/bookings')).outcome)
+  check('also in the audit log', logged.imported && logged.added === added && (logged.failed_lines ?? []).length === failed, JSON.stringify(logged))
+}
+
 async function weeksLater(check, company) {
   company.client.close()
   await company.server.stop()
@@ -251,13 +327,16 @@ async function weeksLater(check, company) {
   check('no code is in the log', !company.server.output.includes('0815'))
 }
 
-export async function drill(check) {
+export async function drill(check, { skip }) {
   const company = new Company()
   try {
     await company.open()
     await previews(check, company)
+    await headingsAndAmounts(check, company)
     await livingOn(check, company, await movingIn(check, company))
     await interruptions(check, company)
+    await correctionsAfterCrash(check, skip, company)
+    await cancellationMeanwhile(check, company)
     await weeksLater(check, company)
     company.client.close()
     await company.server.stop()

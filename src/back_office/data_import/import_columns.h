@@ -3,6 +3,7 @@
 #include <array>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "identity/accounts/imported_records.h"
 
@@ -16,8 +17,13 @@ inline constexpr auto kKindNames =
 
 struct column {
   std::string_view name;
+  // Other headings, separated by '|'. Of several that a file has, the earliest here is read.
+  std::string_view aliases;
   bool is_required = false;
 };
+
+// Its name, and then its aliases.
+std::vector<std::string_view> headings_of(column const&);
 
 // In the order of the template.
 std::span<column const> columns_of(import_kind);

@@ -37,6 +37,7 @@ result<void> import_customers(import_services const& with,
                !imports.customers_with(contact.email).empty()) {
       ++out.existing;
     } else {
+      row.add_to_sample({.reference = contact.email, .name = name ? name->name : ""});
       customers.push_back(
           {account, std::move(contact), name ? std::vector{*name} : std::vector<traveller>{}});
     }

@@ -46,7 +46,7 @@ result<import_result> import_file(import_services const& with, import_request co
     out.report(file_problem(failure));
   }
   std::ranges::stable_sort(out.problems, {}, &row_problem::line);
-  out.is_imported = !request.is_preview && out.problem_count == 0;
+  if (!request.is_preview && out.problem_count == 0) out.is_imported = true;
   return out;
 }
 

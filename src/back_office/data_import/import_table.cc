@@ -1,6 +1,7 @@
 #include "back_office/data_import/import_table.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "back_office/data_import/import_columns.h"
@@ -11,8 +12,10 @@
 #include "identity/accounts/phone_number.h"
 #include "platform/base/currency_digits.h"
 #include "platform/base/enum_table.h"
+#include "platform/i18n/local_format.h"
 #include "platform/i18n/operator_wording.h"
 #include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
 #include "platform/text/text_fold.h"
 #include "platform/text/typed_text.h"
 #include "platform/text/utf8.h"
@@ -31,8 +34,47 @@ constexpr auto kAmountMax = std::int64_t{100'000'000'000};
 // All are optional to the reader, so that every missing one can be named.
 table_columns reader_columns(import_kind kind) {
   auto out = table_columns{};
-  for (auto const& each : columns_of(kind)) out.optional.push_back(each.name);
+  for (auto const& each : columns_of(kind)) {
+    std::ranges::copy(headings_of(each), std::back_inserter(out.optional));
+  }
   return out;
+}
+
+std::optional<std::size_t> position_in(std::vector<std::string> const& header,
+                                       column const& wanted) {
+  for (auto const heading : headings_of(wanted)) {
+    for (auto i = std::size_t{0}; i < header.size(); ++i) {
+      if (is_called(header[i], {heading})) return i;
+    }
+  }
+  return std::nullopt;
+}
+
+// Whether people write this beside an amount of the currency.
+bool is_currency_mark(std::string_view mark, currency money) {
+  auto const zero = half_width(local_money({}, money, language::en));
+  return is_called(mark, {money.text(), trim(zero, "0. ")}) ||
+         (money.text() == "EUR" && is_called(mark, {"Euro", "欧元"})) ||
+         (money.text() == "CNY" && is_called(mark, {"￥", "元", "RMB"}));
+}
+
+// "23,80" of "23,80 €" or "EUR 23,80". Any other text around the number stays.
+std::string_view without_currency(std::string_view text, currency money) {
+  constexpr auto kOfNumbers = std::string_view{"0123456789.,-"};
+  auto const begin = text.find_first_of(kOfNumbers);
+  if (begin == std::string_view::npos) return text;
+  auto const end = text.find_last_of(kOfNumbers) + 1;
+  auto const fits = [&](std::string_view mark) {
+    return mark.empty() || is_currency_mark(mark, money);
+  };
+  return fits(text.substr(0, begin)) && fits(text.substr(end)) ? text.substr(begin, end - begin)
+                                                               : text;
+}
+
+// "1.000" is one to parse_scaled(), and a thousand to whoever writes a decimal comma.
+bool may_group_by_point(std::string_view number) {
+  return number.size() > 4 && number.find_first_not_of("0123456789") == number.size() - 4 &&
+         number[number.size() - 4] == '.';
 }
 
 bool resolve_passenger_type(tariff const& prices, std::string_view text, traveller& who) {
@@ -73,16 +115,19 @@ import_table::import_table(import_kind kind, std::string_view file, import_resul
     out.report({.code = refusal_code::no_rows});
     return;
   }
-  auto const columns = columns_of(kind);
-  for (auto const& each : columns) {
-    if (each.is_required && !reader_.column(each.name)) {
+  auto const& header = reader_.header();
+  for (auto const& each : columns_of(kind)) {
+    if (auto const at = position_in(header, each)) {
+      positions_.emplace(each.name, *at);
+    } else if (each.is_required) {
       out.report({reader_.line(), refusal_code::column_missing, std::string{each.name}});
     }
   }
   // Without its required columns, the header may be a row of data.
   if (out.problem_count > 0) return;
-  for (auto const& name : reader_.header()) {
-    if (!name.empty() && std::ranges::find(columns, name, &column::name) == columns.end() &&
+  for (auto const& name : header) {
+    auto const is_read = [&](auto const& each) { return header[each.second] == name; };
+    if (!name.empty() && std::ranges::none_of(positions_, is_read) &&
         out.ignored_columns.size() < kIgnoredColumnsMax) {
       out.ignored_columns.emplace_back(shortened(name, kShownValueMax));
     }
@@ -94,7 +139,7 @@ bool import_table::next() {
     ++result_.rows;
     has_problem_ = false;
     auto const is_undecoded = [&](std::string const& name) {
-      return text(name).contains("\uFFFD");
+      return reader_[reader_.column(name)].contains("\uFFFD");
     };
     if (row == table_row::malformed) {
       result_.report({line(), refusal_code::row_malformed});
@@ -116,8 +161,14 @@ std::nullopt_t import_table::report(refusal_id code, std::string_view name) {
   return std::nullopt;
 }
 
+void import_table::add_to_sample(sample_row read) {
+  read.line = line();
+  if (result_.sample.size() < kSampleRowsMax) result_.sample.push_back(std::move(read));
+}
+
 std::string_view import_table::text(std::string_view name) const {
-  return unguarded_cell(reader_[reader_.column(name)]);
+  auto const at = positions_.find(name);
+  return at == positions_.end() ? std::string_view{} : unguarded_cell(reader_[at->second]);
 }
 
 std::optional<std::string_view> import_table::required(std::string_view name) {
@@ -149,8 +200,11 @@ std::optional<service_day> import_table::date(std::string_view name) {
 std::optional<minor_units> import_table::amount(std::string_view name, currency money) {
   auto const typed = required(name);
   if (!typed) return std::nullopt;
-  auto const units = parse_scaled(*typed, minor_digits(money), reader_.commas());
-  if (!units || *units < 0 || *units > kAmountMax) {
+  auto const plain = half_width(*typed);
+  auto const number = without_currency(plain, money);
+  auto const is_ambiguous = minor_digits(money) < 3 && may_group_by_point(number);
+  auto const units = parse_scaled(number, minor_digits(money), reader_.commas());
+  if (!units || is_ambiguous || *units < 0 || *units > kAmountMax) {
     return report(refusal_code::amount_invalid, name);
   }
   return minor_units{*units};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,12 +24,14 @@ class import_table {
   std::uint64_t line() const { return reader_.line(); }
   bool has_problem() const { return has_problem_; }  // in this row
   std::nullopt_t report(refusal_id, std::string_view column);
+  void add_to_sample(sample_row);  // this row, unless the sample is full
 
   std::string_view text(std::string_view column) const;  // may be empty
   std::optional<std::string_view> required(std::string_view column);
   // An old reference or code.
   std::optional<std::string> reference(std::string_view column);
   std::optional<service_day> date(std::string_view column);
+  // With or without the sign or code of this currency.
   std::optional<minor_units> amount(std::string_view column, currency);
   // From `email`, `phone` and `language`, in normal form. Each may be empty.
   guest_contact contact();
@@ -40,6 +43,7 @@ class import_table {
   import_report report_;
   table_reader reader_;
   import_result& result_;
+  std::map<std::string_view, std::size_t> positions_;  // of the columns that the file has
   bool has_problem_ = false;
 };
 

@@ -55,6 +55,7 @@ result<void> import_vouchers(import_services const& with,
       vouchers.push_back(
           {.voucher = voucher, .amount = *balance, .staff = request.staff, .is_opening = true});
       out.value += *balance;
+      row.add_to_sample({.value = balance});
     }
   }
   out.added = vouchers.size();

@@ -9,6 +9,7 @@
 
 #include "back_office/data_import/importers.h"
 #include "back_office/data_import/ride_finder.h"
+#include "catalog/timetable/position.h"
 #include "identity/accounts/traveller_ids.h"
 #include "sales/command/import_refusals.h"
 #include "sales/command/product_refusals.h"
@@ -53,6 +54,20 @@ std::string read_fare(import_table& row, product_book const& products) {
   return fare == nullptr ? std::string{} : fare->name.code;
 }
 
+sample_row::boarding boarding_of(timetable const& schedule, found_ride const& ride) {
+  auto const& ticket = ride.ticket;
+  auto const& run = *schedule.find(ticket.departure.service);
+  auto const from = run.calls[position(ticket.from)].at;
+  auto const to = run.calls[position(ticket.to)].at;
+  auto const names_coach = !ticket.takes_any_seat && schedule.formation_of(run).coaches.size() > 1;
+  return {.service = run.numbers.front(),
+          .departs = ride.departs,
+          .utc_offset = schedule.utc_offset(from, ride.departs),
+          .from = schedule.stations[position(from)].name,
+          .to = schedule.stations[position(to)].name,
+          .seat = names_coach ? ticket.seat.coach + '/' + ticket.seat.label : ticket.seat.label};
+}
+
 void add_row(import_services const& with,
              import_table& row,
              ride_finder& rides,
@@ -75,6 +90,10 @@ void add_row(import_services const& with,
   if (booking.contact.phone.empty()) booking.contact.phone = std::move(contact.phone);
   ride.value().ticket.price = price.value();
   ride->ticket.product = std::move(fare);
+  row.add_to_sample({.reference = booking.reference,
+                     .name = who.value().name,
+                     .value = price,
+                     .ride = boarding_of(with.catalog.schedule(), *ride)});
   booking.rows.push_back({row.line(), *std::move(ride), normal_form(std::move(who).value())});
 }
 

@@ -83,6 +83,11 @@ std::vector<planned_order> read_passes(import_services const& with,
     auto holder = row.passenger(with);
     auto contact = row.contact();
     if (row.has_problem()) continue;
+    row.add_to_sample(
+        {.reference = *reference,
+         .name = holder.value().name,
+         .value = pass.value().value,
+         .pass = sample_row::validity{pass->product, pass->first_day, pass->last_day}});
     orders.push_back({.reference = *std::move(reference),
                       .contact = std::move(contact),
                       .party = {std::move(holder).value()},

@@ -44,6 +44,41 @@ result<http::response> get_import_template(request_context const& c,
                        sheets::content_type_of(format), c.path() + '.' + query.format);
 }
 
+contract::ImportSampleRow sample_row_json(data_import::sample_row const& row, currency money) {
+  auto out =
+      contract::ImportSampleRow{.line = row.line, .reference = row.reference, .name = row.name};
+  if (row.value) out.value = contract::money(*row.value, money);
+  if (auto const& ride = row.ride) {
+    out.ride = contract::ImportSampleRide{
+        .service = ride->service,
+        .departs_at = contract::timestamp::whole_seconds(ride->departs, ride->utc_offset),
+        .from = ride->from,
+        .to = ride->to,
+        .seat = ride->seat};
+  }
+  if (auto const& pass = row.pass) {
+    out.pass = contract::ImportSamplePass{
+        .product = pass->product, .first_day = pass->first_day, .last_day = pass->last_day};
+  }
+  return out;
+}
+
+std::string import_summary(data_import::import_result const& done, bool notifies) {
+  constexpr auto kLinesMax = std::size_t{20};
+  auto out = boost::json::object{{"imported", done.is_imported},
+                                 {"added", done.added},
+                                 {"value", count(done.value)},
+                                 {"notify", notifies}};
+  if (done.is_imported && done.problem_count > 0) {
+    out["problem_count"] = done.problem_count;
+    auto& lines = out["failed_lines"].emplace_array();
+    for (auto const& each : done.problems) {
+      if (lines.size() < kLinesMax) lines.emplace_back(each.line);
+    }
+  }
+  return boost::json::serialize(out);
+}
+
 contract::ImportResult import_result_json(request_context const& c,
                                           data_import::import_result const& done) {
   auto out = contract::ImportResult{.imported = done.is_imported,
@@ -53,7 +88,8 @@ contract::ImportResult import_result_json(request_context const& c,
                                     .value = contract::money(done.value, c.schedule.money),
                                     .problem_count = done.problem_count,
                                     .problems = {},
-                                    .ignored_columns = {}};
+                                    .ignored_columns = {},
+                                    .sample = {}};
   for (auto const& each : done.problems) {
     auto const& row = row_of(each.code);
     out.problems.push_back({.line = each.line,
@@ -64,6 +100,9 @@ contract::ImportResult import_result_json(request_context const& c,
                             .detail_zh = row.text_zh});
   }
   out.ignored_columns.assign(done.ignored_columns.begin(), done.ignored_columns.end());
+  for (auto const& each : done.sample) {
+    out.sample.push_back(sample_row_json(each, c.schedule.money));
+  }
   return out;
 }
 
@@ -80,10 +119,7 @@ result<contract::ImportResult> run_import(request_context const& c,
   if (!c.sums.catch_up()) return refuse(c.sums.reason_for_lag());
   auto const done = TRY(data_import::import_file(
       {c.catalog, c.sales, c.orders, c.sums, c.accounts, c.random, c.time.now()}, request));
-  c.audit_summary = boost::json::serialize(boost::json::object{{"imported", done.is_imported},
-                                                               {"added", done.added},
-                                                               {"value", count(done.value)},
-                                                               {"notify", request.notifies}});
+  c.audit_summary = import_summary(done, request.notifies);
   return import_result_json(c, done);
 }
 

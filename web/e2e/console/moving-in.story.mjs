@@ -9,7 +9,7 @@ const date = new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 10)
 const bookings = (seat, price) => ({
   name: 'Buchungen.csv',
   mimeType: 'text/csv',
-  buffer: Buffer.from(`Reference;Date;Service;From;To;Name;Price;Seat;Remark\nB-1;${date};L101;München;Salzburg;Jürgen Groß;19,90;3A;\nB-2;${date};L101;München;Linz;Ana Silva;${price};;\nB-3;${date};L101;München;Linz;Kim Novak;29,90;${seat};`, 'latin1'),
+  buffer: Buffer.from(`Buchungsnummer;Reisedatum;Linie;Von;Nach;Name;Preis;Platz;Bemerkung\nB-1;${date};L101;München;Salzburg;Jürgen Groß;19,90;3A;\nB-2;${date};L101;München;Linz;Ana Silva;${price};;\nB-3;${date};L101;München;Linz;Kim Novak;29,90;${seat};`, 'latin1'),
 })
 
 export default async function ({ open, step, t }) {
@@ -37,9 +37,11 @@ export default async function ({ open, step, t }) {
   await step('the corrected file is imported once', async () => {
     await choose(bookings('3B', '29,90'))
     await visible(page.getByText(m('ready')))
+    await visible(page.getByRole('row').filter({ hasText: 'L101' }).filter({ hasText: '3A' }).filter({ hasText: '19.90' }))
     await staff.inspect('preview')
     await button(m('run')).click()
     await visible(page.getByText(m('done')))
+    await visible(page.getByRole('link', { name: m('open', { page: t('c.orders.title') }) }))
     await choose(bookings('3B', '29,90'))
     await visible(page.getByText(m('nothingNew')))
   })

@@ -4093,7 +4093,7 @@ export interface paths {
         put?: never;
         /**
          * Import bookings, passes, customers or vouchers as opening balances
-         * @description With a problem in any row, nothing is imported and `imported` is false. What an earlier import brought is skipped. After a 503 or a lost response, send the file again to finish the import.
+         * @description With a problem in any row, nothing is imported and `imported` is false. What an earlier import brought is skipped. If an order fails while the others are being confirmed, `imported` is true, `problems` names it, and `added` and `value` leave it out. After a 503 or a lost response, send the file again to finish the import.
          */
         post: operations["runImport"];
         delete?: never;
@@ -13993,13 +13993,15 @@ export interface components {
             existing: number;
             /** @description Headings that the table does not have. */
             ignored_columns: string[];
-            /** @description False in a preview, and after a problem. */
+            /** @description False in a preview, and if a problem prevented the import. */
             imported: boolean;
             problem_count: number;
             /** @description At most 10,000, by line. */
             problems: components["schemas"]["ImportProblem"][];
             rows: number;
-            /** @description The opening balance of the new ones. */
+            /** @description How the first ten new rows were read. */
+            sample: components["schemas"]["ImportSampleRow"][];
+            /** @description The opening balance of the new ones, with tax. */
             value: components["schemas"]["Money"];
         };
         /** @description Changes of one kind that an import makes only if they are accepted. See docs/operations/changing-the-catalog.md. */
@@ -14013,6 +14015,40 @@ export interface components {
             count: number;
             /** @enum {string} */
             kind: "fares" | "days" | "capacity" | "stations" | "tickets";
+        };
+        ImportSamplePass: {
+            /**
+             * Format: date
+             * @description Today at the earliest.
+             */
+            first_day: string;
+            /** Format: date */
+            last_day: string;
+            /** @description Its code. */
+            product: string;
+        };
+        ImportSampleRide: {
+            /**
+             * Format: date-time
+             * @description In the local time of the station.
+             */
+            departs_at: string;
+            /** @description The station's name. */
+            from: string;
+            /** @description After its coach and a slash, if there are several. Empty for any free seat. */
+            seat: string;
+            service: string;
+            to: string;
+        };
+        ImportSampleRow: {
+            line: number;
+            name: string;
+            pass?: components["schemas"]["ImportSamplePass"];
+            /** @description A customer's email address. Empty for a voucher. */
+            reference: string;
+            ride?: components["schemas"]["ImportSampleRide"];
+            /** @description A ticket's price, or what is left of a pass or voucher. */
+            value?: components["schemas"]["Money"];
         };
         InvitationPreview: {
             /** @description An account has this address. */
@@ -17331,7 +17367,7 @@ export interface components {
         StatementLine: {
             /** Format: date-time */
             at: string;
-            /** @description Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher. */
+            /** @description Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher. A statement has `on_account` for a charge to a billing account, and leaves it out of `paid`. */
             method: string | null;
             order_id: string;
             total: components["schemas"]["Money"];
@@ -18154,7 +18190,7 @@ export interface components {
         ReportLanguage: "zh" | "en";
         /** @description The most rows on a page. */
         ReportLimit: number;
-        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
         ReportMethod: string;
         /** @description A station or city, by code or name. With it, `series` is empty. */
         ReportOrigin: string;
@@ -28411,7 +28447,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -28519,7 +28555,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -28576,7 +28612,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -28633,7 +28669,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -28690,7 +28726,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];
@@ -28847,7 +28883,7 @@ export interface operations {
                 lang?: components["parameters"]["ReportLanguage"];
                 /** @description The most rows on a page. */
                 limit?: components["parameters"]["ReportLimit"];
-                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher` and `agency_prepaid`. */
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `counter_tenders`, `balance`, `voucher`, `agency_prepaid` and `on_account`. */
                 method?: components["parameters"]["ReportMethod"];
                 /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
                 period?: components["parameters"]["ReportPeriod"];

@@ -13,10 +13,21 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { useFormat } from '../../composables/useFormat'
 import CheckField from '../../ui/CheckField.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
+import LinkButton from '../../ui/LinkButton.vue'
 import PageSection from '../../ui/PageSection.vue'
 import StatTile from '../../ui/StatTile.vue'
 import { fileMegabytesMax, importApi, importKinds, type ImportKind, type ImportResult } from './api'
 import ProblemList from './ProblemList.vue'
+import SampleTable from './SampleTable.vue'
+
+const orderList = { path: '/orders', needs: 'listAnyOrders', title: 'c.orders.title' } as const
+// Where the imported records are.
+const lists = {
+  customers: { path: '/customers', needs: 'listCustomers', title: 'c.customers.title' },
+  bookings: orderList,
+  passes: orderList,
+  vouchers: { path: '/voucher-register', needs: 'searchRegister', title: 'c.vouchers.register.title' },
+} as const
 
 const { t } = useI18n()
 const format = useFormat()
@@ -86,18 +97,21 @@ function choose({ target }: Event): void {
     <UiLoading v-if="preview.pending.value" :label="t('c.movingIn.checking')" />
     <PageSection v-else-if="result && file" :heading="t(result.imported ? 'c.movingIn.imported' : 'c.movingIn.preview')" :description="file.name">
       <div class="space-y-4">
-        <UiNotice v-if="result.problem_count" tone="danger">{{ t('c.movingIn.hasProblems', { count: format.number(result.problem_count) }) }}</UiNotice>
+        <UiNotice v-if="result.problem_count && result.imported" tone="warn">{{ t('c.movingIn.partly', { added: format.number(result.added), count: format.number(result.problem_count) }) }}</UiNotice>
+        <UiNotice v-else-if="result.problem_count" tone="danger">{{ t('c.movingIn.hasProblems', { count: format.number(result.problem_count) }) }}</UiNotice>
         <UiNotice v-else-if="result.imported" tone="good">{{ t('c.movingIn.done') }}</UiNotice>
         <UiNotice v-else>{{ t(result.added ? 'c.movingIn.ready' : 'c.movingIn.nothingNew') }}</UiNotice>
         <UiNotice v-if="result.ignored_columns.length" tone="warn" class="wrap-anywhere">{{ t('c.movingIn.ignored', { columns: result.ignored_columns.join(', ') }) }}</UiNotice>
         <ProblemList v-if="result.problem_count" :problems="result.problems" />
-        <template v-else>
+        <template v-if="result.imported || !result.problem_count">
           <div class="grid grid-cols-2 gap-3 lg:grid-cols-4">
             <StatTile :label="t('c.movingIn.rows')" :value="format.number(result.rows)" />
             <StatTile :label="t(`c.movingIn.added.${kind}`)" :value="format.number(result.added)" />
             <StatTile :label="t('c.movingIn.existing')" :value="format.number(result.existing)" />
             <StatTile v-if="kind !== 'customers'" :label="t('c.movingIn.value')" :value="money(result.value)" />
           </div>
+          <SampleTable v-if="!result.imported && result.sample.length" :kind="kind" :rows="result.sample" />
+          <LinkButton v-if="result.imported && access.may(lists[kind].needs)" :to="lists[kind].path">{{ t('c.movingIn.open', { page: t(lists[kind].title) }) }}</LinkButton>
           <div v-if="result.added && !result.imported && access.may('runImport')" class="space-y-3">
             <CheckField v-if="mayNotify" v-model="notify" :label="t('c.movingIn.notify')" :hint="t('c.movingIn.notifyHint')" :disabled="isBusy" />
             <UiProblem :problem="run.problem.value" />

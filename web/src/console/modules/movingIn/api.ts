@@ -7,6 +7,7 @@ export const importKinds = ['customers', 'bookings', 'passes', 'vouchers'] as co
 export type ImportKind = (typeof importKinds)[number]
 export type ImportResult = Schemas['ImportResult']
 export type ImportProblem = Schemas['ImportProblem']
+export type ImportSampleRow = Schemas['ImportSampleRow']
 
 export const fileMegabytesMax = 32
 
