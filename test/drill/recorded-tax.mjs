@@ -43,11 +43,12 @@ class Scene extends BorderCompany {
     return invoices
   }
 
-  async expectPrinted(what, path, texts) {
+  async expectPrinted(what, path, texts, absent = []) {
     const { bytes, status, text } = await (path.startsWith('admin/') ? this.owner : this.buyer).call('GET', `${path}?lang=en`)
     if (process.env.SCREENSHOT_DIR) writeFileSync(join(process.env.SCREENSHOT_DIR, `${what.replace(/\W+/g, '-')}.pdf`), bytes)
     const missing = status === 200 ? missingTexts(bytes, texts) : [text]
-    this.check(what, missing.length === 0, `missing: ${missing.join(' | ')}`)
+    const unwanted = status === 200 ? absent.filter((each) => missingTexts(bytes, [each]).length === 0) : []
+    this.check(what, missing.length + unwanted.length === 0, `missing: ${missing.join(' | ')}; unwanted: ${unwanted.join(' | ')}`)
   }
 
   refund(order, ...tickets) {
@@ -163,8 +164,12 @@ async function checkCompensation(scene, order) {
 async function checkMonthlyInvoices(scene) {
   await scene.owner.ok('PATCH', 'admin/catalog/settings', { values: taxSettings })
   const { number: account } = await scene.owner.ok('POST', 'admin/billing-accounts', { buyer: school, credit_limit: 100_000, days_to_pay: 14 })
-  const charge = async (path, body) => scene.owner.ok('POST', `admin/counter/orders/${(await scene.owner.ok('POST', path, body)).order_id}/charge`, { account })
-  const chargeRide = () => charge('admin/counter/orders', { legs: [scene.ride('S2', 'S4')], passengers: [traveller(++scene.travellers)] })
+  const charge = async (path, body, code) => {
+    const order = `admin/counter/orders/${(await scene.owner.ok('POST', path, body)).order_id}`
+    if (code) await scene.owner.ok('POST', `${order}/vouchers`, { code })
+    return scene.owner.ok('POST', `${order}/charge`, { account })
+  }
+  const chargeRide = (code) => charge('admin/counter/orders', { legs: [scene.ride('S2', 'S4')], passengers: [traveller(++scene.travellers)] }, code)
   const invoiceMonth = async (what, printed, expected) => {
     await scene.goToEveningOf(scene.clock.date(31))
     const [{ number }] = (await scene.owner.ok('POST', 'admin/billing-invoices', { account })).invoices
@@ -174,14 +179,57 @@ async function checkMonthlyInvoices(scene) {
     const found = [...subtotalsOf(xml).sort(), ...ublValues(xml, 'PayableAmount')].join(', ')
     scene.check(`the ${what} has the recorded tax, and is payable`, found === expected, found)
   }
-  await chargeRide()
+  await chargeRide((await scene.owner.ok('POST', 'admin/vouchers', { amount: 900, reason: 'Goodwill' })).code)
   const pass = await charge('admin/counter/card-orders', { card: { product: 'ten-trips', holder: { name: 'Ben Example' } } })
-  await invoiceMonth('monthly invoice', ['Amount due EUR 149.00', `IBAN ${taxSettings['seller-iban']}`, 'Bank Commerzbank Köln'], 'S 10.0 24.55 2.45, S 19.0 100.00 19.00, S 7.0 2.80 0.20, 149.00')
+  await invoiceMonth('monthly invoice', ['Total EUR 149.00', 'Paid by voucher or in another way -9.00', 'Amount due EUR 140.00', `IBAN ${taxSettings['seller-iban']}`, 'Bank Commerzbank Köln'], 'S 10.0 24.55 2.45, S 19.0 100.00 19.00, S 7.0 2.80 0.20, 140.00')
   await chargeRide()
   await scene.refund(pass)
   // The refund reaches the account a moment later.
-  await poll(() => scene.owner.ok('GET', `admin/billing-accounts/${account}`), (details) => details.account.balance.amount === -7190)
+  await poll(() => scene.owner.ok('GET', `admin/billing-accounts/${account}`), (details) => details.account.balance.amount === -6290)
   await invoiceMonth('monthly credit note', ['Credited to your account EUR 77.10'], 'S 10.0 -24.55 -2.45, S 19.0 90.00 17.10, S 7.0 -2.80 -0.20, 77.10')
+}
+
+async function checkRewording(scene) {
+  const reword = async (text) => {
+    for (const key of ['invoice.title', 'invoice.total', 'ticket.reference']) await scene.owner.ok('PUT', `admin/texts/en/${key}`, { text: `${text} ${key}` })
+  }
+  const invoiced = async () => {
+    const order = await scene.sell('S0', 'S1')
+    await scene.invoice(order)
+    return `orders/${order.order_id}/invoice.pdf`
+  }
+  const before = await invoiced()
+  await reword('First')
+  const after = await invoiced()
+  await reword('Second')
+  await scene.expectPrinted('a rewording does not reach an issued invoice', before, ['Total EUR 9.95', 'Booking ref.'], ['First', 'Second'])
+  await scene.expectPrinted('which keeps the words of its day', after, ['First invoice.title', 'First invoice.total', 'First ticket.reference'], ['Second'])
+}
+
+// Two imported short rides are changed for longer ones: one in cash, and one on the account that this returns.
+async function changeImportedBookings(scene) {
+  const { check, owner } = scene
+  const rows = ['OLD-1', 'OLD-2'].map((reference) => `${reference},${scene.travelDay},S0,S1,Rider ${reference},9.95\n`)
+  await owner.ok('POST', 'admin/imports/bookings', `reference,date,from,to,name,price\n${rows.join('')}`)
+  const change = async (q) => {
+    const [{ order_id: id }] = (await owner.ok('POST', 'admin/order-searches', { q, scope: 'booking' })).orders
+    return (await owner.ok('POST', `admin/bookings/${id}/changes`, { ticket_ids: [`${id}-1`], legs: [scene.ride('S0', 'S2')] })).order
+  }
+  const { order_id: id } = await owner.takeCash(await change('OLD-1'))
+  const { text, status } = await owner.call('PUT', `admin/bookings/${id}/invoices`, school)
+  check('an imported booking gets no invoice after a change', status >= 400 && !(await owner.ok('GET', `admin/bookings/${id}/invoices`)).can_request, text)
+  await scene.expectPrinted('nor do its ticket and receipt show tax', `admin/counter/orders/${id}/tickets.pdf`, ['Rider OLD-1', 'Paid in cash'], ['VAT'])
+  const { number: account } = await owner.ok('POST', 'admin/billing-accounts', { buyer: school, credit_limit: 100_000, days_to_pay: 14 })
+  await owner.ok('POST', `admin/counter/orders/${(await change('OLD-2')).order_id}/charge`, { account })
+  return account
+}
+
+async function checkImportedOnAccount({ check, owner, documents }, account) {
+  const [{ number }] = (await owner.ok('POST', 'admin/billing-invoices', { account })).invoices
+  const { text: xml } = await owner.call('GET', `admin/billing-invoices/${number}?format=xml`)
+  documents.set(`the change of an imported booking ${number}`, xml)
+  const found = [...subtotalsOf(xml).sort(), ...ublValues(xml, 'PayableAmount')].join(', ')
+  check('its change is on a monthly invoice with only the added price and tax', found === 'S 19.0 20.84 3.96, S 7.0 -9.30 -0.65, 14.85', found)
 }
 
 async function checkDraft({ check, owner }) {
@@ -214,10 +262,13 @@ export async function drill(check) {
     await checkDomesticSales(scene)
     await checkBorderSales(scene)
     await checkTestSale(scene)
+    const importedAccount = await changeImportedBookings(scene)
     const delayed = await scene.sell('S2', 'S3')
     await checkChangeOfRates(scene)
     await checkCompensation(scene, delayed)
     await checkMonthlyInvoices(scene)
+    await checkImportedOnAccount(scene, importedAccount)
+    await checkRewording(scene)
   } finally {
     await scene.close()
   }

@@ -9,6 +9,7 @@
 #include "platform/i18n/local_format.h"
 #include "platform/render/page_pen.h"
 #include "platform/text/utf8.h"
+#include "retail/documents/other_tenders.h"
 
 namespace chepiao {
 namespace {
@@ -49,8 +50,12 @@ std::string item_in_reading_order(std::string_view item) {
 }
 
 // Returns the y below the party.
-double draw_party(
-    page_pen& p, double x, double y, std::string_view role, invoice_party const& who, language in) {
+double draw_party(page_pen& p,
+                  double x,
+                  double y,
+                  std::string_view role,
+                  invoice_party const& who,
+                  paper_invoice const& i) {
   auto const add = [&](std::string_view text, text_style style, double height_max) {
     auto const block = p.fit(text, style, {235, height_max});
     p.text(x, y, block);
@@ -59,7 +64,7 @@ double draw_party(
   add(role, kSmall, 14);
   add(who.name, {.size = 12, .bold = true}, 140);
   if (!who.tax_number.empty()) {
-    add(invoice_text("invoice.tax_number", in) + "  " + who.tax_number, {.size = 9}, 42);
+    add(i.label("invoice.tax_number") + "  " + who.tax_number, {.size = 9}, 42);
   }
   if (!who.address.empty()) {
     add(who.address, {.size = 9}, 110);
@@ -75,41 +80,36 @@ void draw_amount(page_pen& p, double right, double y, std::string_view amount, b
 double draw_head(page_pen& p, paper_invoice const& i, int page) {
   auto const is_invoice = i.what == paper_invoice::kind::invoice;
   p.text(kLeft, 44,
-         p.fit(invoice_text(is_invoice ? "invoice.title" : "invoice.credit_note", i.in),
+         p.fit(i.label(is_invoice ? "invoice.title" : "invoice.credit_note"),
                {.size = 20, .bold = true}, {360, 32}));
   p.text_before(kRight, 44, i.number, {.size = 14, .bold = true});
   auto const day = parse_service_day(i.date);
   p.text_before(kRight, 64, day ? numeric_date(*day, i.in) : i.date, {.size = 10});
   if (i.is_test) {
     p.text(kLeft, 24,
-           p.fit(invoice_text("invoice.test", i.in), {.size = 11, .bold = true},
-                 {kRight - kLeft, 20}));
+           p.fit(i.label("invoice.test"), {.size = 11, .bold = true}, {kRight - kLeft, 20}));
   }
   if (i.period) {
     p.text(kLeft, 76,
-           invoice_text("invoice.period", i.in) + "  " + numeric_date(i.period->first, i.in) +
-               " – " + numeric_date(i.period->last, i.in),
+           i.label("invoice.period") + "  " + numeric_date(i.period->first, i.in) + " – " +
+               numeric_date(i.period->last, i.in),
            {.size = 8, .bold = true});
-    p.text_before(kRight, 89, invoice_text("invoice.page", i.in) + "  " + std::to_string(page),
-                  kSmall);
+    p.text_before(kRight, 89, i.label("invoice.page") + "  " + std::to_string(page), kSmall);
   } else if (!i.order.empty()) {
-    p.text(kLeft, 76, invoice_text("ticket.order", i.in) + "  " + i.order, kSmall);
+    p.text(kLeft, 76, i.label("ticket.order") + "  " + i.order, kSmall);
   }
   if (!i.reference.empty()) {
-    p.text(kLeft, 87, invoice_text("ticket.reference", i.in) + "  " + i.reference,
-           {.size = 8, .bold = true});
+    p.text(kLeft, 87, i.label("ticket.reference") + "  " + i.reference, {.size = 8, .bold = true});
   }
   if (!i.corrects.empty()) {
-    p.text_before(kRight, 78, invoice_text("invoice.corrects", i.in) + "  " + i.corrects, kSmall);
+    p.text_before(kRight, 78, i.label("invoice.corrects") + "  " + i.corrects, kSmall);
   }
-  auto const seller_end =
-      draw_party(p, kLeft, 104, invoice_text("invoice.seller", i.in), i.seller, i.in);
-  auto const buyer_end =
-      draw_party(p, kLeft + 255, 104, invoice_text("invoice.buyer", i.in), i.buyer, i.in);
+  auto const seller_end = draw_party(p, kLeft, 104, i.label("invoice.seller"), i.seller, i);
+  auto const buyer_end = draw_party(p, kLeft + 255, 104, i.label("invoice.buyer"), i.buyer, i);
   auto const y = std::max({178.0, seller_end + 14, buyer_end + 14});
-  p.text(kLeft, y, invoice_text("invoice.item", i.in), kSmall);
-  p.text_before(kNetColumn, y, invoice_text("invoice.net", i.in), kSmall);
-  p.text_before(kRight, y, invoice_text("invoice.gross", i.in), kSmall);
+  p.text(kLeft, y, i.label("invoice.item"), kSmall);
+  p.text_before(kNetColumn, y, i.label("invoice.net"), kSmall);
+  p.text_before(kRight, y, i.label("invoice.gross"), kSmall);
   p.line(kLeft, y + 14, kRight - kLeft);
   return y + 22;
 }
@@ -141,7 +141,7 @@ std::vector<std::pair<std::string, std::string>> payment_rows(paper_invoice cons
     return out;
   }
   auto const add = [&](std::string_view key, std::string value) {
-    if (!value.empty()) out.emplace_back(invoice_text(key, i.in), std::move(value));
+    if (!value.empty()) out.emplace_back(i.label(key), std::move(value));
   };
   if (i.what == paper_invoice::kind::invoice) {
     auto const& to = i.unpaid->to;
@@ -160,12 +160,14 @@ std::vector<std::pair<std::string, std::string>> payment_rows(paper_invoice cons
 // One invoice, on as many pages as it needs. Each page has the whole heading.
 class invoice_pages {
  public:
-  invoice_pages(page_pen& p, paper_invoice const& i) : p_{p}, i_{i}, rates_{i.subtotals()} {}
+  invoice_pages(page_pen& p, paper_invoice const& i)
+      : p_{p}, issued_{i}, i_{i}, tenders_{take_other_tenders(i_)}, rates_{i_.subtotals()} {}
 
   void draw() {
     y_ = draw_head(p_, i_, page_);
     draw_items();
     draw_sums();
+    draw_other_tenders();
     draw_payment();
   }
 
@@ -199,29 +201,38 @@ class invoice_pages {
     make_room(kSumHeight * static_cast<double>(rows), kPageHeight - 80);
     p_.line(kLeft, y_ + 2, kRight - kLeft);
     y_ += 12;
-    draw_sum(p_, y_, invoice_text("invoice.net_total", i_.in), invoice_amount(i_.net(), i_), false);
+    draw_sum(p_, y_, i_.label("invoice.net_total"), invoice_amount(i_.net(), i_), false);
     if (is_taxed) {
       for (auto const& each : rates_) {
         y_ += kSumHeight;
         auto const base = rates_.size() > 1 ? " × " + invoice_amount(each.net, i_) : "";
         auto const rate = rate_text(each.country, each.permille, i_.in);
-        draw_sum(p_, y_, invoice_text("invoice.tax", i_.in) + " " + rate + base,
+        draw_sum(p_, y_, i_.label("invoice.tax") + " " + rate + base,
                  invoice_amount(each.tax(), i_), false);
       }
     } else {
       y_ += kSumHeight;
-      draw_sum(p_, y_, invoice_text("invoice.untaxed", i_.in), "", false);
+      draw_sum(p_, y_, i_.label("invoice.untaxed"), "", false);
     }
     y_ += 20;
-    draw_sum(p_, y_, invoice_text("invoice.total", i_.in),
+    draw_sum(p_, y_, i_.label("invoice.total"),
              printed_money(with_invoice_sign(i_.gross(), i_), i_.money, i_.in), true);
+  }
+
+  void draw_other_tenders() {
+    constexpr auto kRowHeight = 18.0;
+    for (auto const& l : tenders_) {
+      y_ += kRowHeight;
+      make_room(kRowHeight, kPageHeight - 42);
+      draw_sum(p_, y_, l.booking + ", " + l.text, invoice_amount(l.gross, i_), false);
+    }
   }
 
   void draw_payment() {
     constexpr auto kRowHeight = 17.0;
     constexpr auto kPadding = 10.0;
     constexpr auto kValueLeft = kLeft + 190;
-    auto const rows = payment_rows(i_);
+    auto const rows = payment_rows(issued_);
     if (rows.empty()) {
       return;
     }
@@ -241,7 +252,9 @@ class invoice_pages {
   }
 
   page_pen& p_;
-  paper_invoice const& i_;
+  paper_invoice const& issued_;
+  paper_invoice i_;  // without the tenders
+  std::vector<invoice_line> const tenders_;
   std::vector<tax_subtotal> const rates_;
   int page_ = 1;
   double y_ = 0;
@@ -250,7 +263,7 @@ class invoice_pages {
 }  // namespace
 
 std::string pdf_of(std::span<paper_invoice const> all) {
-  auto const title = all.empty() ? "" : invoice_text("invoice.title", all.front().in);
+  auto const title = all.empty() ? "" : all.front().label("invoice.title");
   return pdf_drawn(title, [&](page_pen& p) {
     for (auto const& i : all) {
       if (&i != all.data()) {

@@ -14,6 +14,7 @@
 #include "platform/text/markup_text.h"
 #include "platform/text/utf8.h"
 #include "retail/documents/invoice_rules.h"
+#include "retail/documents/other_tenders.h"
 
 // The names of the business terms (BT-...) are those of EN 16931-1. An invoice for a sale that was
 // paid at once has its total as the prepaid amount, and nothing is due.
@@ -187,7 +188,7 @@ std::string tax_by_country(paper_invoice const& i) {
 // BT-22. `written` is `i` as the standard can have it.
 void write_notes(document& out, paper_invoice const& i, paper_invoice const& written) {
   if (i.is_test) {
-    out.text("Note", invoice_text("invoice.test", i.in));
+    out.text("Note", i.label("invoice.test"));
   }
   if (written.lines != i.lines) {
     out.text("Note",
@@ -246,11 +247,12 @@ void write_payment(document& out, paper_invoice const& i, invoice_payment const&
   });
   if (!is_invoice) {
     out.group("PaymentTerms",  // BT-20
-              [&] { out.text("Note", invoice_text("invoice.set_off", i.in)); });
+              [&] { out.text("Note", i.label("invoice.set_off")); });
   }
 }
 
-void write_totals(document& out, paper_invoice const& i) {
+// `prepaid`: the part of an unpaid invoice that other tenders have paid.
+void write_totals(document& out, paper_invoice const& i, minor_units prepaid) {
   auto const rates = subtotals_by_rate(i);
   auto net = std::int64_t{0};
   auto gross = std::int64_t{0};
@@ -272,8 +274,9 @@ void write_totals(document& out, paper_invoice const& i) {
     out.amount("LineExtensionAmount", net);
     out.amount("TaxExclusiveAmount", net);
     out.amount("TaxInclusiveAmount", gross);
-    out.amount("PrepaidAmount", i.unpaid ? 0 : gross);
-    out.amount("PayableAmount", i.unpaid ? gross : 0);
+    auto const payable = i.unpaid ? gross - out.rounded(prepaid) : 0;
+    out.amount("PrepaidAmount", gross - payable);
+    out.amount("PayableAmount", payable);
   });
 }
 
@@ -308,7 +311,9 @@ void write_line(document& out, paper_invoice const& i, std::size_t index, std::i
 }  // namespace
 
 std::string ubl_of(paper_invoice const& issued) {
-  auto i = issued;
+  auto supplies = issued;
+  take_other_tenders(supplies);
+  auto i = supplies;
   if (!is_tax_within_tolerance(i)) {
     take_tax_out(i);
   }
@@ -322,7 +327,7 @@ std::string ubl_of(paper_invoice const& issued) {
   }
   out.text(is_invoice ? "InvoiceTypeCode" : "CreditNoteTypeCode",  // BT-3
            is_invoice ? "380" : "381");
-  write_notes(out, issued, i);
+  write_notes(out, supplies, i);
   out.text("DocumentCurrencyCode", i.money.text());  // BT-5
   write_references(out, i);
   write_party(out, "AccountingSupplierParty", i.seller, seller_scheme(i));
@@ -330,7 +335,7 @@ std::string ubl_of(paper_invoice const& issued) {
   if (i.unpaid) {
     write_payment(out, i, *i.unpaid);
   }
-  write_totals(out, i);
+  write_totals(out, i, supplies.gross() - issued.gross());
   // Rounding each rate's running sum makes the lines add up to its total (BR-CO-10, BR-S-08).
   auto sums = std::map<std::int32_t, minor_units>{};
   for (auto index = std::size_t{0}; index < i.lines.size(); ++index) {

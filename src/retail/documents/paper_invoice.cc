@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "platform/base/bytes.h"
 #include "platform/base/tax.h"
+#include "platform/i18n/text_catalog.h"
 #include "platform/i18n/translator.h"
 
 namespace chepiao {
@@ -67,6 +69,11 @@ void put_tail(byte_writer& out, paper_invoice const& i) {
       out.put_text(*text);
     }
   }
+  out.put(static_cast<std::uint32_t>(i.own_labels.size()));
+  for (auto const& [key, text] : i.own_labels) {
+    out.put_text(key);
+    out.put_text(text);
+  }
 }
 
 void get_tail(byte_reader& in, paper_invoice& out) {
@@ -89,6 +96,19 @@ void get_tail(byte_reader& in, paper_invoice& out) {
       *text = in.get_text();
     }
   }
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto& text = out.own_labels[std::string{in.get_text()}];
+    text = in.get_text();
+  }
+}
+
+std::string built_in_invoice_text(std::string const& key, language in) {
+  return built_in_texts(in).at(key) +
+         (in == language::zh ? " " + built_in_texts(language::en).at(key) : "");
+}
+
+bool is_invoice_label(std::string_view key) {
+  return key.starts_with("invoice.") || key == "ticket.order" || key == "ticket.reference";
 }
 
 }  // namespace
@@ -112,6 +132,11 @@ minor_units paper_invoice::net() const {
 bool paper_invoice::is_taxed() const {
   return tax_permille > 0 ||
          std::ranges::any_of(lines, [this](invoice_line const& l) { return permille_of(l) > 0; });
+}
+
+std::string paper_invoice::label(std::string_view key) const {
+  auto const own = own_labels.find(key);
+  return own != own_labels.end() ? own->second : built_in_invoice_text(std::string{key}, in);
 }
 
 std::string paper_invoice::payment_reference() const {
@@ -138,6 +163,15 @@ std::vector<tax_subtotal> paper_invoice::subtotals() const {
 
 std::string invoice_text(std::string_view key, language in) {
   return translator{in}(key) + (in == language::zh ? " " + translator{language::en}(key) : "");
+}
+
+void take_own_labels(paper_invoice& of) {
+  for (auto const& [key, original] : built_in_texts(of.in)) {
+    if (!is_invoice_label(key)) continue;
+    if (auto text = invoice_text(key, of.in); text != built_in_invoice_text(key, of.in)) {
+      of.own_labels[key] = std::move(text);
+    }
+  }
 }
 
 void take_tax_out(paper_invoice& of) {

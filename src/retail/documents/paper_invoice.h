@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -84,6 +86,8 @@ struct paper_invoice {
   bool is_test = false;  // of a sale for which no money was paid
   std::optional<invoice_period> period = {};
   std::optional<invoice_payment> unpaid = {};  // nothing: it was paid before it was issued
+  // The labels that the operator had reworded when it was issued, by their keys.
+  std::map<std::string, std::string, std::less<>> own_labels = {};
 
   minor_units gross() const;
   minor_units net() const;
@@ -91,6 +95,8 @@ struct paper_invoice {
     return l.own_permille.value_or(tax_permille);
   }
   bool is_taxed() const;
+  // As invoice_text(), but no later rewording changes it. Throws std::out_of_range.
+  std::string label(std::string_view key) const;
   // What a payment must quote. Empty if nothing is due.
   std::string payment_reference() const;
   std::vector<tax_subtotal> subtotals() const;  // in the order of their first lines
@@ -99,6 +105,8 @@ struct paper_invoice {
 
 // A text of the catalog as an invoice has it: Chinese is followed by English.
 std::string invoice_text(std::string_view key, language);
+// Copies the wording in force into an invoice that is being issued.
+void take_own_labels(paper_invoice&);
 
 // Sets what each line is without tax. The sum of each rate is rounded once, half up, and its lines
 // add up to it.

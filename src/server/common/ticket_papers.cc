@@ -24,6 +24,7 @@
 #include "sales/read_model/order_view.h"
 #include "server/common/calendar_legs.h"
 #include "server/common/earlier_orders.h"
+#include "server/common/imported_booking.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
 #include "server/common/rail_papers.h"
@@ -159,10 +160,11 @@ std::vector<std::string> change_notes(timetable const& schedule,
 }
 
 // A ticket that shows its tax can serve as an invoice, and an imported one has had its invoice.
-std::vector<printed_tax> printed_taxes(order_view const& order,
+std::vector<printed_tax> printed_taxes(identity const& people,
+                                       order_view const& order,
                                        sale_tax const& tax,
                                        paper_language language) {
-  if (order.is_opening) return {};
+  if (is_of_imported_booking(people, order)) return {};
   return included_taxes(tax.lines, order.money, language);
 }
 
@@ -304,7 +306,7 @@ std::optional<paper_card> ticket_papers::pass(order_view const& order,
   out.rows.emplace_back(say("ticket.pass.price"),
                         printed_money(terms.price, order.money, language));
   auto const taxed = with_earlier_tax(order, earlier_rates, schedule);
-  std::ranges::move(printed_taxes(order, taxed.card.value().terms.tax, language),
+  std::ranges::move(printed_taxes(people, order, taxed.card.value().terms.tax, language),
                     std::back_inserter(out.rows));
   std::erase_if(out.rows, [](auto const& row) { return row.second.empty(); });
   return out;
@@ -358,7 +360,7 @@ paper_order ticket_papers::printed(std::span<order_view const> orders,
       if (is_usable(order, i) && is_known(order.routes.at(i).current())) {
         auto& added = out.tickets.emplace_back(texts_of(order, i, language));
         added.barcode = barcode(order, i, form);
-        added.taxes = printed_taxes(order, taxed.tickets[i].offer->tax, language);
+        added.taxes = printed_taxes(people, order, taxed.tickets[i].offer->tax, language);
       }
     }
   }

@@ -13,7 +13,7 @@
 #include "back_office/order_index/timeline.h"
 #include "back_office/reporting/reporting_store.h"
 #include "platform/base/order_reference.h"
-#include "retail/documents/included_taxes.h"
+#include "retail/documents/other_tenders.h"
 #include "sales/read_model/order_view.h"
 #include "server/common/earlier_orders.h"
 #include "server/v1/invoice_lines.h"
@@ -116,27 +116,14 @@ std::vector<invoice_line> lines_added(std::vector<invoice_line> after,
   return gone;
 }
 
-// Lines of this amount, at the rates of `basis` and in their proportion.
-std::vector<invoice_line> other_tender_lines(std::span<invoice_line const> basis,
-                                             minor_units amount,
-                                             language in) {
-  auto rates = std::vector<tax_line>{};
-  for (auto const& each : basis) {
-    rates.push_back({{each.country, each.own_permille.value_or(0)}, each.net, each.tax()});
-  }
+invoice_line other_tender_line(minor_units amount, language in) {
   auto const is_deduction = amount < minor_units{};
-  auto const as_billed = [&](minor_units of) { return is_deduction ? minor_units{} - of : of; };
-  auto out = std::vector<invoice_line>{};
-  for (auto const& part : share_of_lines(sums_by_rate(rates), as_billed(amount))) {
-    if (part.gross() == minor_units{}) continue;
-    out.push_back({.text = invoice_text(
-                       is_deduction ? "invoice.paid_otherwise" : "invoice.refunded_otherwise", in),
-                   .gross = as_billed(part.gross()),
-                   .net = as_billed(part.base),
-                   .own_permille = part.rate.permille,
-                   .country = part.rate.country});
-  }
-  return out;
+  return {.text = invoice_text(
+              is_deduction ? "invoice.paid_otherwise" : "invoice.refunded_otherwise", in),
+          .gross = amount,
+          .net = amount,
+          .own_permille = 0,
+          .product = std::string{kOtherTenderProduct}};
 }
 
 // `first` is the booking's first posting of the month, and `last` the month's last of any booking.
@@ -160,15 +147,10 @@ std::vector<invoice_line> billed_lines_of_booking(request_context const& c,
       unexplained += each.amount;
     }
   }
-  auto basis = past.lines_at(begin.value_or(past.time_of(first) - milliseconds{1}), in);
-  auto const after = past.lines_at(end, in);
-  auto out = lines_added(after, basis);
+  auto const before = past.lines_at(begin.value_or(past.time_of(first) - milliseconds{1}), in);
+  auto out = lines_added(past.lines_at(end, in), before);
   for (auto const& each : out) unexplained = unexplained - each.gross;
-  if (unexplained != minor_units{}) {
-    std::ranges::copy(after, std::back_inserter(basis));
-    if (basis.empty()) basis = past.lines_at(past.time_of(first), in);
-    std::ranges::move(other_tender_lines(basis, unexplained, in), std::back_inserter(out));
-  }
+  if (unexplained != minor_units{}) out.push_back(other_tender_line(unexplained, in));
   for (auto& each : out) each.booking = to_text(reference_of(first.booking));
   return out;
 }

@@ -93,6 +93,7 @@ result<paper_invoice> draft_monthly_invoice(request_context const& c,
                            .unpaid = invoice_payment{.due = today + account.days_to_pay,
                                                      .to = c.version.invoicing.bank}};
   if (out.gross() < minor_units{}) turn_into_credit_note(c, account.id, out);
+  take_own_labels(out);
   return out;
 }
 

@@ -156,7 +156,7 @@ void add_fee_lines(std::vector<invoice_line>& out,
 
 std::vector<invoice_line> lines_of(order_view const& o, timetable const& schedule, language in) {
   auto out = std::vector<invoice_line>{};
-  if (!was_ticketed(o.status) || o.is_opening) {
+  if (!was_ticketed(o.status)) {
     return out;
   }
   if (o.card) {

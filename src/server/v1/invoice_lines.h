@@ -13,9 +13,9 @@ namespace chepiao::api::v1 {
 // its tickets and their extras, or its pass, less compensation, and the fees that were kept. An
 // item has a line for each country. An order that was changed for another one is invoiced there.
 //
-// There are none before it is ticketed, for a gift card, whose sale is no supply, and for an
-// imported booking, which the former system has invoiced. Pass the order through
-// with_earlier_tax() first.
+// There are none before it is ticketed, and for a gift card, whose sale is no supply. Pass the
+// order through with_earlier_tax() first. An imported booking has lines, which only serve to tell
+// what a change has added.
 std::vector<invoice_line> lines_of(order_view const&, timetable const&, language);
 
 // The rate of the order's fees, which was the seller's general rate on the day of the sale.

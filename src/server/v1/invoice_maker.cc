@@ -109,6 +109,7 @@ std::vector<paper_invoice> invoice_maker::next(
     each.order = to_text(order.order);
     each.reference = to_text(reference_of(order.booking()));
     each.money = order.money;
+    take_own_labels(each);
   }
   return out;
 }

@@ -15,6 +15,7 @@
 #include "identity/accounts/invoice_book.h"
 #include "retail/documents/invoice_pdf.h"
 #include "retail/documents/invoice_ubl.h"
+#include "server/common/imported_booking.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/conversions.h"
@@ -50,6 +51,9 @@ async_result<Body> with_invoices(request_context const& c,
                           if (buyer && is_invoiced_monthly(c, order)) {
                             return refuse(refusal_code::invoiced_monthly);
                           }
+                          if (is_of_imported_booking(c.accounts, order)) {
+                            return refuse(refusal_code::unknown_ticket);
+                          }
                           auto const all = TRY(issuer_of(c).settle(order, buyer));
                           if (all.empty()) return refuse(refusal_code::unknown_ticket);
                           return show(all);
@@ -57,19 +61,20 @@ async_result<Body> with_invoices(request_context const& c,
 }
 
 contract::Invoice invoice_json(paper_invoice const& each) {
-  return {.number = each.number,
-          .kind = each.what == paper_invoice::kind::invoice ? "invoice" : "credit_note",
-          .date = each.date,
-          .corrects = contract::unless_empty(each.corrects),
-          .buyer = each.buyer.name,
-          .tax_number = each.buyer.tax_number,
-          .address = contract::unless_empty(each.buyer.address),
-          .country = each.buyer.country,
-          .total = contract::money(each.gross(), each.money),
-          .tax = contract::money(each.gross() - each.net(), each.money),
-          .order_id = each.order,
-          .month = contract::unless_empty(each.period ? to_text(each.period->first).substr(0, 7) : ""),
-          .booking_reference = contract::unless_empty(each.reference)};
+  return {
+      .number = each.number,
+      .kind = each.what == paper_invoice::kind::invoice ? "invoice" : "credit_note",
+      .date = each.date,
+      .corrects = contract::unless_empty(each.corrects),
+      .buyer = each.buyer.name,
+      .tax_number = each.buyer.tax_number,
+      .address = contract::unless_empty(each.buyer.address),
+      .country = each.buyer.country,
+      .total = contract::money(each.gross(), each.money),
+      .tax = contract::money(each.gross() - each.net(), each.money),
+      .order_id = each.order,
+      .month = contract::unless_empty(each.period ? to_text(each.period->first).substr(0, 7) : ""),
+      .booking_reference = contract::unless_empty(each.reference)};
 }
 
 contract::Invoices invoices_json(invoices const& all) {
@@ -114,13 +119,16 @@ async_result<contract::BookingInvoices> booking_invoices(
   auto const list = [&c, buyer](found_booking const& booking) -> result<contract::BookingInvoices> {
     auto const is_monthly = is_invoiced_monthly(c, booking.orders.front());
     if (buyer && is_monthly) return refuse(refusal_code::invoiced_monthly);
+    auto const is_imported = booking.orders.front().is_opening;
+    if (buyer && is_imported) return refuse(refusal_code::unknown_ticket);
     auto const all = TRY(issuer_of(c).settle(booking.orders, buyer));
     if (buyer && all.empty()) return refuse(refusal_code::unknown_ticket);
     auto const has_lines = [&c](order_view const& each) {
       return !lines_of(each, c.schedule, language::en).empty();
     };
     return contract::BookingInvoices{.invoices = invoices_json(all).invoices,
-                                     .can_request = !is_monthly && std::ranges::any_of(booking.orders, has_lines)};
+                                     .can_request = !is_monthly && !is_imported &&
+                                                    std::ranges::any_of(booking.orders, has_lines)};
   };
   return with_booking(c, owner, pool_name::printers, list);
 }

@@ -64,6 +64,7 @@ void add_receipt_taxes(cash_receipt& out,
                        request_context const& c,
                        found_booking const& booking,
                        language in) {
+  if (booking.orders.front().is_opening) return;  // the former system has shown its tax
   auto lines = std::vector<tax_line>{};
   for (auto const& order : booking.orders) {
     auto const taxed = with_earlier_tax(order, c.earlier_rates, c.schedule);
