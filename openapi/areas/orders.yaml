@@ -309,7 +309,7 @@ schemas:
       at: {type: string, format: date-time}
       order_id: {type: string}
       what: {type: string, enum: [paid, returned, fee]}
-      method: {type: [string, "null"], description: "Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher."}
+      method: {type: [string, "null"], description: "Of what was paid: sandbox, alipay, wechat_pay, stripe, counter, balance, voucher. A statement has `on_account` for a charge to a billing account, and leaves it out of `paid`."}
       total: {$ref: Money}
 
   NewPayment:

@@ -3,6 +3,7 @@ import { day, hour } from '../compat/lib/clock.mjs'
 import { balanceOf, from, Operator, poll, price, scheme, to } from './account-operator.mjs'
 import { stationCodes } from './agency-office.mjs'
 import { traveller } from './client.mjs'
+import { csvRows } from './csv-rows.mjs'
 import { Inbox } from './guest-mail.mjs'
 import { missingTexts } from './pdf-text.mjs'
 import { importLine, removeFolder, run } from './server.mjs'
@@ -82,6 +83,25 @@ async function limit(check, operator) {
   return firm
 }
 
+// Its sales are voided, so the account gets no invoice.
+async function notPaid(check, operator, inbox) {
+  const club = await Account.open(operator, { buyer: { ...terms.buyer, name: 'Club' }, email: undefined })
+  const pupil = 'pupil@school.example'
+  const { body: sold } = await club.charge(await operator.must('head', 'POST', 'admin/counter/orders', { ...(await operator.sale(5)), email: pupil, language: 'en' }))
+  const isTrue = ({ text }) => /Charged to account: \D*200\.00/.test(text) && !/Total paid|Paid so far|agent|in person/.test(text)
+  const confirmation = await inbox.email(pupil, 1)
+  check("the passenger's email says charged, not paid", isTrue(confirmation), confirmation.text)
+  await operator.must('head', 'POST', `admin/orders/${sold.order_id}/confirmations`)
+  const copy = await inbox.email(pupil, 2)
+  check('and so does its copy', isTrue(copy), copy.text)
+  const row = csvRows((await operator.call('head', 'GET', 'admin/order-export?format=csv&lang=en')).text).find((each) => Object.values(each).includes(sold.order_id))
+  check('the order export has it as charged, not paid', `${row.Paid} ${row['Charged to account']} ${row['Paid by']}` === '0.00 200.00 On account', JSON.stringify(row))
+  const { body: own } = await club.charge(await operator.must('buyer', 'POST', 'orders', await operator.sale(5)))
+  const statement = await operator.must('buyer', 'GET', 'statement')
+  check("so has a customer's statement", statement.lines[0].method === 'on_account' && statement.totals[0].paid.amount === 0, JSON.stringify(statement))
+  for (const { order_id: id } of [sold, own]) await operator.must('head', 'POST', `admin/counter/orders/${id}/void`, {})
+}
+
 async function firstMonth(check, operator, school) {
   const orderCard = (card) => operator.must('head', 'POST', 'admin/counter/card-orders', { card })
   check('a gift card cannot be charged', (await school.charge(await orderCard({ product: 'gift' }))).body.code === 'not_chargeable')
@@ -136,8 +156,8 @@ async function firstInvoice(check, operator, inbox, school, { month, pass, kept,
   const { closing } = await school.statement(month)
   check("it is the month's statement, without the later refund", invoice.total.amount === passPrice + fares && closing.amount === -invoice.total.amount, JSON.stringify([invoice, closing]))
   const row = await listed(operator, invoice)
-  // Each ticket's tax was rounded when it was sold.
-  check('it is in the normal list, with the tax of each rate', row?.month === month && Math.abs(row.tax.amount - taxOf(passPrice, 19) - taxOf(fares, 7)) <= 3, JSON.stringify(row))
+  // Each ticket's tax was rounded when it was sold. The voucher lowers none.
+  check('it is in the normal list, with the tax of each rate', row?.month === month && Math.abs(row.tax.amount - taxOf(passPrice, 19) - taxOf(fares + 5000, 7)) <= 3, JSON.stringify(row))
   const [pdf, xml] = [await file(operator, invoice, 'pdf'), await file(operator, invoice, 'xml')]
   const missing = missingTexts(pdf.bytes, [terms.buyer.name, pass.reference, kept.reference, refundedLater.reference, 'Ten rides', 'Paid by voucher', 'DE89 3704 0044 0532 0130 00', invoice.due_date])
   check('it names the bookings, the due date and the bank account', missing.length === 0 && xml.text.includes(`DueDate>${invoice.due_date}<`), missing.join())
@@ -213,6 +233,7 @@ export async function drill(check) {
     const month = operator.clock.date().slice(0, 7)
     const school = await setUp(check, operator)
     await limit(check, operator)
+    await notPaid(check, operator, inbox)
     const sold = await firstMonth(check, operator, school)
     await notReceived(check, operator, shift, sold.cash)
     await operator.restart(() => operator.clock.advance(7 * day))

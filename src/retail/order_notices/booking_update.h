@@ -22,9 +22,10 @@ struct booking_update {
   std::shared_ptr<rulebook const> rules;
   product_book products{};
   std::map<order_id, minor_units> reclaimed{};  // of each change, as in exchange
-  std::vector<funding_share> split{};  // of what the news gives back; empty if it is unknown
-  bool is_due_at_counter = true;       // false if staff are known to owe nothing
-  minor_units paid_by_agency{};        // of the counter payments in `money`
+  std::vector<funding_share> split{};         // of what the news gives back; empty if it is unknown
+  bool is_due_at_counter = true;              // false if staff are known to owe nothing
+  minor_units paid_by_agency{};               // of the counter payments in `money`
+  std::map<order_id, minor_units> charged{};  // the same, to billing accounts, and so not paid
   std::vector<leg_end> unserved{};  // stops of lost tickets that their departure now runs without
   std::vector<station_facts> run_ends{};       // the first and last stop of that departure by now
   std::optional<booking_view> pass_booking{};  // if the message goes to the buyer of its pass

@@ -12,12 +12,14 @@ namespace chepiao {
 
 // The booking as it is now. The outbox attaches its tickets.
 outbound::letter confirmation_email(identity const&,
+                                    order_store&,
                                     catalog_snapshot const&,
                                     stored_booking const&,
                                     recipient const&);
 
 // Sends a lost link again.
 outbound::letter guest_link_email(identity const&,
+                                  order_store&,
                                   catalog_snapshot const&,
                                   stored_booking const&,
                                   recipient const&);

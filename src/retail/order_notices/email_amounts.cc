@@ -16,6 +16,14 @@ minor_units minus(minor_units amount) {
   return minor_units{} - amount;
 }
 
+minor_units charged_to_accounts(booking_update const& update) {
+  auto out = minor_units{};
+  for (auto const& [order, amount] : update.charged) {
+    out += amount;
+  }
+  return out;
+}
+
 void add_to_row(amount_rows& rows, std::string const& label, minor_units amount) {
   auto const known = std::ranges::find(rows, label, &amount_rows::value_type::first);
   (known != rows.end() ? *known : rows.emplace_back(label, minor_units{})).second += amount;
@@ -96,6 +104,7 @@ amount_rows sale_rows(draft const& d, order_news const& news) {
     paid = paid - by_voucher;
     label = d.say("email.payment.rest");
   }
+  if (d.update.charged.contains(order.order)) label = d.say("shop.order.onAccount");
   if (news.amount > minor_units{}) {
     out.emplace_back(d.say("email.payment.refund"), news.amount);
   } else {
@@ -155,29 +164,42 @@ amount_rows booking_rows(draft const& d) {
     return {};
   }
   auto const& promo = d.update.first_order().promo;
-  auto out = amount_rows{
-      {promo ? d.say("email.payment.so_far_discounted", {{"amount", d.money(promo->discount)}})
-             : d.say("email.payment.so_far"),
-       paid}};
+  auto const charged = charged_to_accounts(d.update);
+  auto out = amount_rows{};
+  if (paid > charged) {
+    out.emplace_back(
+        promo ? d.say("email.payment.so_far_discounted", {{"amount", d.money(promo->discount)}})
+              : d.say("email.payment.so_far"),
+        paid - charged);
+  }
+  if (charged > minor_units{}) out.emplace_back(d.say("shop.order.onAccount"), charged);
   if (returned + fees > minor_units{}) {
     out.emplace_back(d.say("email.payment.refunds"), minus(returned));
     out.emplace_back(d.say("email.payment.total_with_fees", {{"amount", d.money(fees)}}),
                      paid - returned);
+  } else if (out.size() > 1) {
+    out.emplace_back(d.say("shop.order.total"), paid);
   }
   return out;
 }
 
 // Staff may have taken the payment for a change of what an agent sold.
 std::string counter_refund_route(draft const& d) {
-  auto at_counter = d.say("email.payment.at_counter", {{"reference", d.reference()}});
-  if (d.update.paid_by_agency == minor_units{}) return at_counter;
   auto paid = minor_units{};
   for (auto const& line : d.update.money) {
     if (line.what == money_move::paid && line.method == payment_method::counter) {
       paid += line.amount;
     }
   }
-  return agency_refund_route(d) + (paid > d.update.paid_by_agency ? d.space() + at_counter : "");
+  auto const charged = charged_to_accounts(d.update);
+  auto out = std::string{};
+  auto const add = [&](std::string const& route) { out += (out.empty() ? "" : d.space()) + route; };
+  if (d.update.paid_by_agency > minor_units{}) add(agency_refund_route(d));
+  if (charged > minor_units{}) add(d.say("email.payment.to_account"));
+  if (out.empty() || paid > d.update.paid_by_agency + charged) {
+    add(d.say("email.payment.at_counter", {{"reference", d.reference()}}));
+  }
+  return out;
 }
 
 // For what was not paid with vouchers.
@@ -274,6 +296,13 @@ void add_amounts(draft& d) {
     for (auto const& [label, amount] : table) {
       block.rows.push_back({label, d.money(amount)});
     }
+  }
+  // The email begins by saying that nothing was charged.
+  if (std::ranges::any_of(d.update.news, [&](order_news const& news) {
+        auto const& order = d.update.order(news.order);
+        return news.is_sale() && order.is_test && order.vouchers.redeemed > minor_units{};
+      })) {
+    d.add(d.say("email.payment.voucher_in_test"), block_style::note);
   }
 }
 

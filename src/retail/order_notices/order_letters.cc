@@ -13,6 +13,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
 #include "platform/runtime/bell_thread.h"
+#include "retail/order_notices/account_payments.h"
 #include "retail/order_notices/booking_email.h"
 #include "retail/order_notices/engine_remedies.h"
 #include "retail/order_notices/message_order.h"
@@ -21,7 +22,6 @@
 #include "retail/order_notices/push_message.h"
 #include "retail/watch/watch_order.h"
 #include "retail/watch/watch_party.h"
-#include "sales/read_model/agency_funding.h"
 #include "sales/read_model/begun_payments.h"
 #include "sales/read_model/order_view.h"
 
@@ -268,9 +268,7 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   }
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
-    for (auto const& part : agency_payments_of(with.orders, booking)) {
-      update.paid_by_agency += part.amount;
-    }
+    add_account_payments(update, with.orders, booking);
     try {
       if (auto to = address(update); !to.empty()) {
         out.push_back({std::move(update), std::move(to)});

@@ -166,7 +166,7 @@ result<void> confirm_bookings_again(request_context const& c, guest_grant const&
         std::ranges::count(booking.orders, order_status::ticketed, &stored_order::status) > 0;
     // The old address may have got the news of a cancellation.
     auto const write = has_tickets ? confirmation_email : guest_link_email;
-    auto email = write(c.accounts, c.catalog, booking, {profile->email, profile->speaks});
+    auto email = write(c.accounts, c.orders, c.catalog, booking, {profile->email, profile->speaks});
     TRY(await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); }));
   }
   return {};

@@ -108,6 +108,7 @@ std::optional<stored_booking> booking_of_lost_link(identity const& accounts,
 }
 
 void send_lost_link(identity const& accounts,
+                    order_store& orders,
                     catalog_snapshot const& catalog,
                     outbound::outbox& mail,
                     stored_booking const& booking) {
@@ -115,7 +116,7 @@ void send_lost_link(identity const& accounts,
   auto const profile = accounts.accounts().profile_of(guest);
   if (profile && accounts.checkouts().admit_link_email(guest)) {
     auto const write = accounts.checkouts().is_guest(guest) ? guest_link_email : confirmation_email;
-    mail.post(write(accounts, catalog, booking, {profile->email, profile->speaks}),
+    mail.post(write(accounts, orders, catalog, booking, {profile->email, profile->speaks}),
               [](result<void> const&) {});
   }
 }
@@ -136,7 +137,7 @@ result<void> resend_guest_link(request_context const& c, contract::LostGuestLink
                        now = c.time.now()] {
     if (mail == nullptr || !history.catch_up()) return;
     if (auto const booking = booking_of_lost_link(accounts, orders, records, lost, now)) {
-      send_lost_link(accounts, *catalog, *mail, *booking);
+      send_lost_link(accounts, orders, *catalog, *mail, *booking);
     }
   };
   return c.readers.run(urgency::browse, search) ? result<void>{} : refuse(refusal_code::overloaded);

@@ -1,6 +1,7 @@
 #include <map>
 
 #include "contract/orders.h"
+#include "sales/read_model/agency_funding.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
@@ -43,7 +44,12 @@ result<contract::Statement> get_statement(request_context const& c,
   auto sums = std::map<currency, std::map<money_move, minor_units>>{};
   for (auto const& line : lines) {
     out.lines.push_back(money_line_json(c, line));
-    sums[line.money][line.what] += line.amount;
+    auto& sum = sums[line.money][line.what];
+    if (is_charge_to_account(c.orders, line)) {
+      out.lines.back().method = "on_account";
+    } else {
+      sum += line.amount;
+    }
   }
   for (auto& [unit, sum] : sums) {
     out.totals.push_back({.paid = contract::money(sum[money_move::paid], unit),

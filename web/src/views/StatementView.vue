@@ -49,8 +49,8 @@ watch(month, (chosen) => chosen && void load(), { immediate: true })
         <li v-for="(line, i) in statement.lines" :key="i" class="flex items-baseline gap-4 py-3">
           <span class="w-28 shrink-0 text-sm text-muted tabular-nums">{{ dayText(dayOf(line.at)) }} {{ clockTime(line.at) }}</span>
           <RouterLink :to="{ name: 'order', params: { id: line.order_id } }" class="grow underline underline-offset-4 hover:text-rail">
-            {{ moneyLineName(line) }}
-            <template v-if="line.method"> · {{ $t(`statement.methods.${line.method}`) }}</template>
+            {{ line.method === 'on_account' ? $t('order.onAccount') : moneyLineName(line) }}
+            <template v-if="line.method && line.method !== 'on_account'"> · {{ $t(`statement.methods.${line.method}`) }}</template>
           </RouterLink>
           <span class="tabular-nums">{{ line.what === 'returned' ? '+' : '' }}{{ money({ ...line.total, amount: Math.abs(line.total.amount) }) }}</span>
         </li>

@@ -86,6 +86,7 @@ class order_sheet {
       add("支付方式", "Paid by");
       add("售票员", "Sold by");
       add("已作废", "Voided");
+      add("挂账金额", "Charged to account", sheets::kind::money);
     }
     return out;
   }
@@ -144,7 +145,8 @@ class order_sheet {
             amount(order, money.fees),
             fmt::to_string(fmt::join(money.methods, "; ")),
             money.seller,
-            yes_or_no(money.is_void)};
+            yes_or_no(money.is_void),
+            amount(order, money.charged)};
   }
 
   sheets::row ticket_cells(stored_order const& order,

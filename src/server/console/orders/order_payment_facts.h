@@ -11,6 +11,7 @@ namespace chepiao::api::console {
 // The money that moved for one order, including a payment that came too late and went back.
 struct order_payment_facts {
   minor_units paid{};
+  minor_units charged{};  // to a billing account; not a part of `paid`
   minor_units refunded{};
   minor_units fees{};
   std::set<std::string> methods{};  // codes of online methods, and names of tenders

@@ -198,7 +198,7 @@ result<void> send_confirmation(request_context const& c,
   if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
   auto const recipients = recipients_of(order.account, outbound::letter_kind::order_ticketed);
   if (recipients.empty()) return refuse(refusal_code::no_email_address);
-  auto email = confirmation_email(c.accounts, c.catalog, *booking, recipients.back());
+  auto email = confirmation_email(c.accounts, c.orders, c.catalog, *booking, recipients.back());
   return await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); });
 }
 

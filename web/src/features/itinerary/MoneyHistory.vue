@@ -17,11 +17,13 @@ const hasDiscounts = computed(() => booking.orders.some(({ promo_code, tickets }
 const { t } = useI18n()
 
 const billedTo = (orderId: string | undefined) => money.value.on_account?.find(({ order_id }) => order_id === orderId)?.name
+const wasImported = (orderId: string | undefined) => Boolean(booking.former_reference) && orderId === booking.booking_id
 
 // A fee follows the refund that it was deducted from, or the payment that included it.
 function labelOf(index: number): string {
   const { what, at, method, order_id, total } = money.value.history[index]!
   if (what === 'paid' && method === 'counter' && billedTo(order_id)) return t('order.onAccount')
+  if (what === 'paid' && wasImported(order_id)) return t('order.paidBefore')
   const before = money.value.history[index - 1]
   const isPart = what === 'fee' && total.amount >= 0 && before?.at === at && before.order_id === order_id && before.what !== 'fee'
   return isPart ? t(`order.${hasDiscounts.value ? 'feeOrDiscountOf' : 'feeOf'}.${before.what}`) : moneyLineName({ what, total })
@@ -42,7 +44,7 @@ function sourceOf(method: string, orderId: string | undefined, at: string): stri
       <dt>
         {{ labelOf(index) }}
         <span class="block text-sm text-muted">
-          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method"> · {{ sourceOf(method, order_id, at) }}</template>
+          {{ dayText(dayOf(at)) }} {{ clockTime(at) }}<template v-if="method && !wasImported(order_id)"> · {{ sourceOf(method, order_id, at) }}</template>
         </span>
       </dt>
       <dd>{{ what === 'returned' ? '−' : '' }}{{ moneyText({ ...total, amount: Math.abs(total.amount) }) }}</dd>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { dayText, money } from '@/i18n/format'
+import { dayText, money, yearMonthText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
@@ -19,11 +19,11 @@ const tones = { credit_note: 'neutral', overdue: 'danger', open: 'warn', paid: '
 const stateOf = ({ kind, open, overdue }: MonthlyInvoice) => (kind === 'credit_note' ? kind : overdue ? 'overdue' : open.amount ? 'open' : 'paid')
 const columns = computed((): Column<MonthlyInvoice>[] => [
   { id: 'number', header: t('c.billingAccounts.invoice.number') },
-  { id: 'month', header: t('c.billingAccounts.invoice.month'), secondary: true },
+  { id: 'month', header: t('c.billingAccounts.invoice.month'), text: (row) => yearMonthText(row.month), secondary: true },
   { id: 'due_date', header: t('c.billingAccounts.invoice.due'), text: (row) => (row.kind === 'invoice' ? dayText(row.due_date, 'long') : ''), secondary: true },
-  { id: 'emailed', header: t('c.billingAccounts.email'), text: (row) => t(`c.billingAccounts.invoice.${row.emailed ? 'emailed' : 'notEmailed'}`), secondary: true },
+  { id: 'emailed', header: t('c.billingAccounts.invoice.email'), text: (row) => t(`c.billingAccounts.invoice.${row.emailed ? 'emailed' : 'notEmailed'}`), secondary: true },
   { id: 'total', header: t('c.billingAccounts.invoice.total'), text: (row) => money(row.total), numeric: true },
-  { id: 'open', header: t('c.billingAccounts.open'), numeric: true },
+  { id: 'open', header: t('c.billingAccounts.invoice.status'), numeric: true },
 ])
 </script>
 

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Schemas } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { saveFile } from '@/features/order/saveFile'
-import { dayText, money } from '@/i18n/format'
+import { dayText, money, yearMonthText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useList } from '../../composables/useList'
 import type { Column } from '../../ui/column'
@@ -44,7 +44,7 @@ const columns = computed((): Column<Invoice>[] => [
         <span class="block text-sm text-muted">{{ t(`invoice.${row.kind}`) }}</span>
       </template>
       <template #booking="{ row }">
-        <template v-if="row.month">{{ t('c.invoices.monthly', { month: row.month }) }}</template>
+        <template v-if="row.month">{{ t('c.invoices.monthly', { month: yearMonthText(row.month) }) }}</template>
         <OrderLink v-else :id="row.order_id" :reference="row.booking_reference" />
       </template>
     </DataTable>

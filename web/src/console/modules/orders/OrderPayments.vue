@@ -8,8 +8,8 @@ import { useFormat } from '../../composables/useFormat'
 import type { Column } from '../../ui/column'
 import DataTable from '../../ui/DataTable.vue'
 import PageSection from '../../ui/PageSection.vue'
-import { billedEntry } from '../billingAccounts/billedEntry'
 import type { TimelineEntry } from './api'
+import { entryLabel } from './entryLabel'
 import { methodName } from './methodName'
 
 const { booking, entries, reseller } = defineProps<{ booking: Booking; entries: TimelineEntry[]; reseller?: string }>()
@@ -21,8 +21,8 @@ const signs: Partial<Record<TimelineEntry['kind'], number>> = { paid: 1, late_pa
 // A late payment that bought another order is that order's.
 const rows = computed(() => entries.filter(({ kind, amount, other_order }) => signs[kind] && amount && !other_order))
 const columns = computed((): Column<TimelineEntry>[] => [
-  { id: 'kind', header: t('c.orders.payments.what'), text: (row) => t(billedEntry(row, booking)?.key ?? `c.orders.timeline.kinds.${row.kind}`) },
-  { id: 'method', header: t('c.orders.payments.method'), text: (row) => billedEntry(row, booking)?.name ?? (row.method && methodName(row.method, reseller, t)) },
+  { id: 'kind', header: t('c.orders.payments.what'), text: (row) => t(entryLabel(row, booking).key) },
+  { id: 'method', header: t('c.orders.payments.method'), text: (row) => entryLabel(row, booking).name ?? (row.method && methodName(row.method, reseller, t)) },
   { id: 'at', header: t('c.orders.payments.time'), secondary: true, text: ({ at }) => format.dateTime(at) },
   { id: 'amount', header: t('c.orders.payments.amount'), numeric: true, text: ({ kind, amount }) => amount && money({ ...amount, amount: amount.amount * (signs[kind] ?? 1) }) },
 ])

@@ -8,9 +8,9 @@ import { useFormat } from '../../composables/useFormat'
 import type { Resource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import PageSection from '../../ui/PageSection.vue'
-import { billedEntry } from '../billingAccounts/billedEntry'
 import AcceptedTerms from './AcceptedTerms.vue'
 import type { Timeline, TimelineEntry } from './api'
+import { entryLabel } from './entryLabel'
 import { methodName } from './methodName'
 import { orderPath } from './orderText'
 
@@ -26,7 +26,7 @@ function details(entry: TimelineEntry) {
     tickets && t('c.orders.timeline.tickets', { numbers: tickets.map((id) => id.split('-')[1]).join(', ') }, tickets.length),
     amount && (returning.includes(kind) ? t('c.orders.timeline.back', { amount: money(amount) }) : money(amount)),
     fee && t('c.orders.timeline.fee', { amount: money(fee) }),
-    billedEntry(entry, booking)?.name ?? (method && methodName(method, reseller, t)),
+    entryLabel(entry, booking).name ?? (method && methodName(method, reseller, t)),
     delay && t(delay < 0 ? 'journey.early' : 'c.orders.timeline.delay', { delay: duration(Math.round(Math.abs(delay) / 60)) }),
     cause && t(`c.orders.timeline.${cause === 'waived' && fee?.amount ? 'partial' : cause}`),
     reason && t(`c.orders.waiver.reasons.${reason}`),
@@ -42,7 +42,7 @@ function details(entry: TimelineEntry) {
         <li v-for="(entry, index) in [...data.entries].reverse()" :key="index" class="relative ms-1 border-s border-line ps-4 pb-3 last:border-transparent last:pb-0">
           <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
           <p class="font-medium">
-            {{ $t(billedEntry(entry, booking)?.key ?? `c.orders.timeline.kinds.${entry.kind}`) }}
+            {{ $t(entryLabel(entry, booking).key) }}
             <span v-if="entry.other_order && ['changed', 'extras_changed'].includes(entry.kind)" class="font-mono font-normal">{{ entry.other_order.reference }}</span>
             <RouterLink v-else-if="entry.other_order && !references.includes(entry.other_order.reference)" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
           </p>
