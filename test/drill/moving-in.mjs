@@ -307,7 +307,9 @@ async function cancellationMeanwhile(check, company) {
   const result = await importing
   const failed = result.problem_count
   const added = manyCount + 2 - failed
-  const isTrue = result.imported && result.added === added && result.value.amount === added * 1000 && ['', `${manyCount + 3} reference departure_cancelled`].includes(problemsOf(result))
+  // The second code is for a hold that the cancellation has released already.
+  const named = ['', ...['departure_cancelled', 'not_payable'].map((code) => `${manyCount + 3} reference ${code}`)]
+  const isTrue = result.imported && result.added === added && result.value.amount === added * 1000 && named.includes(problemsOf(result))
   check(`a cancellation ${failed ? 'during' : 'after'} the confirmations leaves a true count`, isTrue, JSON.stringify(result))
   const { entries } = await company.ok('GET', 'admin/logbook?limit=100')
   const logged = JSON.parse(entries.find(({ what }) => what.endsWith('imports/bookings')).outcome)
