@@ -24,7 +24,8 @@ inline constexpr auto kOpenSales = std::to_array<refusal_row>({
     {"invoiced_monthly", 409, "该预订已挂账，列入付款单位的月度发票，不再单独开具发票",
      "This booking was charged to an account and is on that customer's monthly invoice. It gets no "
      "invoice of its own"},
-    {"month_too_large", 409, "该客户一个月的售票和退票超过 20,000 笔，一张发票容纳不下。请改用对账单结算",
+    {"month_too_large", 409,
+     "该客户一个月的售票和退票超过 20,000 笔，一张发票容纳不下。请改用对账单结算",
      "This customer has more than 20,000 sales and refunds in one month, which is more than an "
      "invoice holds. Bill it by its statement"},
 });

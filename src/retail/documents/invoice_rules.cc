@@ -56,8 +56,8 @@ std::vector<std::string> seller_problems(invoice_party const& seller, bool is_ta
 }
 
 std::vector<std::string> seller_problems(invoice_terms const& terms) {
-  auto const is_taxed = std::ranges::any_of(
-      terms.taxes.rates, [](tax_rule const& tax) { return tax.permille > 0; });
+  auto const is_taxed =
+      std::ranges::any_of(terms.taxes.rates, [](tax_rule const& tax) { return tax.permille > 0; });
   return seller_problems(terms.seller, is_taxed);
 }
 

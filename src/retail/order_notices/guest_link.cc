@@ -72,9 +72,10 @@ bool was_ticketed(stored_order const& order) {
 }
 
 buyer_lookup buyer_lookup_in(identity const& accounts) {
-  return {.name = std::bind_front(readable_name, std::cref(accounts)),
-          .link = std::bind_front(link_to_booking, std::cref(accounts)),
-          .former_reference = std::bind_front(&imported_records::reference_of, &accounts.imports())};
+  return {
+      .name = std::bind_front(readable_name, std::cref(accounts)),
+      .link = std::bind_front(link_to_booking, std::cref(accounts)),
+      .former_reference = std::bind_front(&imported_records::reference_of, &accounts.imports())};
 }
 
 }  // namespace chepiao

@@ -44,7 +44,8 @@ void add_refund_shares(order_record& order,
   for (auto const& each : recorded) {
     order.funding = funding_of(order);
     auto& taken = order.funding.left.emplace_back(each.source, minor_units{} - each.amount);
-    if (is_account_tender(taken.source.tender.code)) taken.source.tender = {};  // as it was recorded
+    if (is_account_tender(taken.source.tender.code))
+      taken.source.tender = {};  // as it was recorded
   }
   for (auto const& each : recorded.empty() ? draw_funding(order, amount) : recorded) {
     order.funding.refunds.push_back({at, each});

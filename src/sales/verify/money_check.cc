@@ -53,9 +53,10 @@ void money_check::received(payment_received const& e, findings& out) {
   if (is_split) {
     expected_->amount += p->amount;
   } else if (e.pays_for) {
-    expected_ =
-        expected{.order = *e.pays_for, .method = p->method, .amount = p->amount - p->routed,
-                 .is_opening = is_opening_payment(e.payment)};
+    expected_ = expected{.order = *e.pays_for,
+                         .method = p->method,
+                         .amount = p->amount - p->routed,
+                         .is_opening = is_opening_payment(e.payment)};
   }
 }
 
@@ -66,10 +67,9 @@ void money_check::captured(payment_captured const& e, findings& out) {
     return;
   }
   auto const from = std::exchange(expected_, std::nullopt);
-  out.demand(
-      from && from->order == e.order && from->method == e.method && from->amount == count(e.amount) &&
-          from->is_opening == e.is_opening,
-      "captured_without_payment", to_text(e.order));
+  out.demand(from && from->order == e.order && from->method == e.method &&
+                 from->amount == count(e.amount) && from->is_opening == e.is_opening,
+             "captured_without_payment", to_text(e.order));
 }
 
 void money_check::ended(payment_ended const& e, findings& out) {

@@ -42,8 +42,9 @@ inline std::string goodwill_code(shop& world) {
 
 // With a draft that does not exist.
 inline std::string without_draft_captures(std::string path) {
-  for (auto const capture : std::to_array<std::string_view>(
-           {"{draft}", "{collection}", "{key}", "{index}", "{language}", "{username}", "{month}"})) {
+  for (auto const capture :
+       std::to_array<std::string_view>({"{draft}", "{collection}", "{key}", "{index}", "{language}",
+                                        "{username}", "{month}"})) {
     if (auto const at = path.find(capture); at != std::string::npos) {
       path.replace(at, capture.size(), "0");
     }
