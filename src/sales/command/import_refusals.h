@@ -31,7 +31,7 @@ inline constexpr auto kImports = std::to_array<refusal_row>({
      "No departure with this service and time runs between these stations on that day"},
     {"departure_ambiguous", 422, "有多个班次相符，请填写班次号或时间",
      "Several departures fit. Give the service or the time"},
-    {"seat_ambiguous", 422, "有多个座位或席别相符，请填写车厢或席别",
+    {"seat_ambiguous", 422, "有多个座位或席别相符，请填写车号或席别",
      "Several seats or classes fit. Give the coach or the class"},
     {"seat_named_twice", 409, "前面已有一行占用了此区间的这个座位",
      "An earlier row has this seat on the same part of the route"},
