@@ -124,7 +124,7 @@ void put(wire::CardTerms* out, card_terms const& in) {
     }
   };
   out->set_kind(std::to_underlying(in.kind) + 1U);
-  put(out->mutable_name(), in.name);
+  if (!in.name.code.empty()) put(out->mutable_name(), in.name);
   out->set_price(count(in.price));
   out->set_refundable_until_ms(in.refundable_until.time_since_epoch().count());
   out->set_closes_at_ms(in.closes_at.time_since_epoch().count());
