@@ -26,8 +26,23 @@ account_role account_of(payment_method method) {
 }
 
 payment_accounts::payment_accounts(sql::connection& db)
-    : replace_{db.prepare("REPLACE INTO book_payments VALUES (?, ?, ?, ?)")},
-      select_{db.prepare("SELECT role, currency, booking FROM book_payments WHERE payment = ?")} {}
+    : db_{db},
+      replace_{db.prepare("REPLACE INTO book_payments VALUES (?, ?, ?, ?)")},
+      select_{db.prepare("SELECT role, currency, booking FROM book_payments WHERE payment = ?")} {
+  for (auto rows = db.prepare("SELECT method FROM book_test_providers"); rows.step();) {
+    auto method = payment_method{};
+    read_row(rows, method);
+    test_providers_.insert(method);
+  }
+}
+
+void payment_accounts::set_test_mode(payment_method method, bool is_test) {
+  if (is_test && test_providers_.insert(method).second) {
+    run_once(db_, "INSERT INTO book_test_providers VALUES (?)", method);
+  } else if (!is_test && test_providers_.erase(method) > 0) {
+    run_once(db_, "DELETE FROM book_test_providers WHERE method = ?", method);
+  }
+}
 
 void payment_accounts::put(payment_id id, row const& payment) {
   fill(replace_, to_text(id), payment.role, payment.money, to_text(payment.booking)).run();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 
 #include "back_office/accounting/entry.h"
 #include "platform/db/sql.h"
@@ -15,6 +16,7 @@ CREATE TABLE book_payments (
   currency  TEXT    NOT NULL,
   booking   TEXT    NOT NULL
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE book_test_providers (method INTEGER PRIMARY KEY) STRICT;
 )sql";
 
 // The account that money of a method comes from. That of the counter is cash.
@@ -35,9 +37,15 @@ class payment_accounts {
   void put(payment_id, row const&);
   std::optional<row> find(payment_id);
 
+  // A provider is live until it is said to be in test mode.
+  void set_test_mode(payment_method, bool);
+  bool is_in_test_mode(payment_method method) const { return test_providers_.contains(method); }
+
  private:
+  sql::connection& db_;
   sql::statement replace_;
   sql::statement select_;
+  std::set<payment_method> test_providers_;
 };
 
 }  // namespace chepiao::accounting

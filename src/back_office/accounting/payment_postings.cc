@@ -45,6 +45,15 @@ std::optional<payment_accounts::row> posting_fold::account_of_payment(payment_id
       terms->money, order != nullptr ? order->booking : terms->order};
 }
 
+// A test voucher makes any capture a test, even of a live provider. The provider's mode is then
+// that of its last capture.
+bool posting_fold::is_provider_test(payment_captured const& e) {
+  if (!is_provider(e.method)) return false;
+  auto const* const order = e.is_test ? orders_.find(e.order) : nullptr;
+  if (order == nullptr || !order->is_test) payments_.set_test_mode(e.method, e.is_test);
+  return payments_.is_in_test_mode(e.method);
+}
+
 void posting_fold::set_test(posted_order& order, bool is_test) {
   auto const paid = order.prepaid;
   books_.prepay(order, minor_units{} - paid);
@@ -69,7 +78,7 @@ void posting_fold::on(payment_begun const& e) {
 
 void posting_fold::on(payment_received const& e) {
   auto const* const capture = e.pays_for ? capture_of(*e.pays_for) : nullptr;
-  auto const is_test = capture != nullptr && capture->is_test && is_provider(capture->method);
+  auto const is_test = capture != nullptr && is_provider_test(*capture);
   if (!is_test && e.pays_for && e.excess == minor_units{}) return;
   auto const terms = reported_.payment(e.payment);
   auto payment = account_of_payment(e.payment);
@@ -88,10 +97,10 @@ void posting_fold::on(payment_captured const& e) {
   auto& order =
       order_for(e.order, e.is_opening ? entry_kind::opening_balance : entry_kind::payment);
   if (e.amount == minor_units{}) return;
+  auto const source = e.is_opening          ? account_role::opening_balances
+                      : is_provider_test(e) ? account_role::test_money
+                                            : account_of(e.method);
   if (e.shown_method() == payment_method::sandbox) set_test(order, true);
-  auto const source = e.is_opening                         ? account_role::opening_balances
-                      : e.is_test && is_provider(e.method) ? account_role::test_money
-                                                           : account_of(e.method);
   books_.post(source, e.amount);
   books_.prepay(order, e.amount);
   if (e.method != payment_method::sandbox) {

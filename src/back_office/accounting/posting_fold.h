@@ -71,6 +71,7 @@ class posting_fold {
   void on(balance_changed const&);
   void on(voucher_redeemed const&);
   void on(voucher_adjusted const&);
+  bool is_provider_test(payment_captured const&);
   void set_test(posted_order&, bool is_test);
   void pay_back(posted_order&, minor_units amount, refund_route const&, voucher_id credit = {});
   std::optional<payment_accounts::row> account_of_payment(payment_id);
