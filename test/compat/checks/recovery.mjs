@@ -50,7 +50,7 @@ export async function upgrade(fixture, check) {
 }
 
 // Reports whose tables have changed are rebuilt from the whole journal, so that must happen while it can be read.
-// It happens in a copy, of which only the reports and the journal that they have reached are taken.
+// It happens in a copy, of which only the reports, the journal that they have reached and their fixed tax rates are taken.
 async function withCurrentReports(fixture) {
   const data = fixture.unpack('server')
   const report = fixture.release.readJson('responses').find(({ body }) => body?.up_to_date)
@@ -58,7 +58,7 @@ async function withCurrentReports(fixture) {
   const server = await fixture.serve()
   await send(server, fixture.manifest, { user: 'admin', path: 'admin/dashboard' }) // it reads both stores
   assert.equal(await server.stop(), 0, server.process.output)
-  const filesIn = (folder) => readdirSync(folder).filter((name) => /^(journal|reporting|sums)\.db/.test(name))
+  const filesIn = (folder) => readdirSync(folder).filter((name) => /^(journal|reporting|sums|back_office)\.db/.test(name))
   for (const name of filesIn(data)) rmSync(join(data, name))
   for (const name of filesIn(server.data)) copyFileSync(join(server.data, name), join(data, name))
   return data
