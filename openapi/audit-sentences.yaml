@@ -78,8 +78,8 @@ actions:
     en: "{change/changed} the balance of {path.0}[ from {request.was:money}][ to {request.balance:money}]"
     zh: "调整 {path.0} 的余额[，原为 {request.was:money}][，改为 {request.balance:money}]"
   putChartOfAccounts: {en: "{edit/edited} the chart of accounts", zh: "修改会计科目"}
-  closeAccountingMonth: {en: "{close/closed} the books of {path.0}", zh: "对 {path.0} 结账"}
-  exportAccountingMonth: {en: "{download/downloaded} the books of {path.0}", zh: "导出 {path.0} 的账务"}
+  closeAccountingMonth: {en: "{close/closed} the month {path.0}", zh: "对 {path.0} 结账"}
+  exportAccountingMonth: {en: "{download/downloaded} the accounting export of {path.0}", zh: "导出 {path.0} 的账务"}
   approveRequest:
     en: "{approve/approved} request {path.0}[ by {result.requested_by.username}][ for {result.amount:money}][{result.status=failed}, which then failed]"
     zh: "批准申请 {path.0}[，申请人 {result.requested_by.username}][，金额 {result.amount:money}][{result.status=failed}，但执行失败]"

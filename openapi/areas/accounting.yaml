@@ -47,8 +47,8 @@ operations:
 
   listAccountingMonths:
     route: GET /api/v1/admin/accounting/months
-    summary: List the months of the books
-    permission: {zh: 查看账期, en: List the months of the books, roles: [finance, auditor]}
+    summary: List the accounting months
+    permission: {zh: 查看账期, en: List the accounting months, roles: [finance, auditor]}
     pool: console
     responses:
       200:

@@ -77,7 +77,7 @@ operations:
   reverseBillingPayment:
     route: POST /api/v1/admin/billing-accounts/{number}/payments/{payment}/reversal
     summary: Reverse a payment that was recorded by mistake
-    description: The statement and the books get an entry of today. The payment's own entry stays.
+    description: The statement and the postings get an entry of today. The payment's own entry stays.
     permission: {zh: 冲销月结客户的付款, en: Reverse the payments of billing accounts, roles: [finance]}
     audit: with_summary
     askedAgain: same

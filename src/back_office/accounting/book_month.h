@@ -10,7 +10,7 @@
 #include "back_office/records/back_office_db.h"
 #include "catalog/timetable/timetable.h"
 #include "catalog/timetable/zone_time.h"
-#include "platform/base/refusal.h"
+#include "platform/base/result.h"
 
 namespace chepiao::accounting {
 

@@ -9,7 +9,7 @@ namespace chepiao::refusal_code {
 inline constexpr auto kImports = std::to_array<refusal_row>({
     {"import_running", 409, "另一项导入正在进行，请等待其完成",
      "Another import is running. Wait until it has finished"},
-    {"file_unreadable", 422, "无法读取此文件。请另存为 CSV 或 .xlsx 后重试",
+    {"file_unreadable", 422, "无法读取此文件。请另存为 CSV 或 Excel 工作簿后重试",
      "The file cannot be read. Save it as CSV or .xlsx and try again"},
     {"column_missing", 422, "缺少必需的列。请对照模板检查表头",
      "A required column is missing. Compare the headings with the template"},

@@ -86,6 +86,7 @@ void make_second_version(sql::connection& db) {
       "ALTER TABLE terminals DROP COLUMN assigned_user;"
       "ALTER TABLE terminals DROP COLUMN features;"
       "ALTER TABLE office_grants DROP COLUMN passed_on_by;"
+      "DROP TABLE billed_months; DROP TABLE billing_payments; DROP TABLE billing_accounts;"
       "DROP TABLE sale_postings; DROP TABLE sale_customers; DROP TABLE sales_terms;"
       "DROP TABLE deleted_terminals; PRAGMA user_version = 2");
 }

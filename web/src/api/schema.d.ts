@@ -294,7 +294,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the months of the books */
+        /** List the accounting months */
         get: operations["listAccountingMonths"];
         put?: never;
         post?: never;
@@ -1719,7 +1719,7 @@ export interface paths {
         put?: never;
         /**
          * Reverse a payment that was recorded by mistake
-         * @description The statement and the books get an entry of today. The payment's own entry stays.
+         * @description The statement and the postings get an entry of today. The payment's own entry stays.
          */
         post: operations["reverseBillingPayment"];
         delete?: never;

@@ -23,7 +23,7 @@ export default {
   download: 'Download',
   downloadDraft: 'Download draft',
   empty: 'No postings in this month',
-  emptyText: 'Test sales stay out of the books.',
+  emptyText: 'Test sales are not posted.',
   figures: { earned: 'Revenue earned', deferred: 'Change in deferred revenue', tax: 'Tax on sales', receivable: 'Change in receivables' },
   figureNotes: {
     earned: 'Trips made, passes used and fees, without tax',
