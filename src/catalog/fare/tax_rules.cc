@@ -95,7 +95,8 @@ auto specificity_of(tax_rule const& rule) {
 }  // namespace
 
 tax_rules tax_rules::read(toml_reader const& whole, std::string home) {
-  auto out = tax_rules{.home = parse_country(home).value_or(home)};
+  auto code_of_home = parse_country(home);
+  auto out = tax_rules{.home = code_of_home ? std::move(*code_of_home) : std::move(home)};
   read_tax_rates(whole, out);
   for (auto const& in : whole.subtables("country")) {
     in.allow_keys({"code", "stations"});

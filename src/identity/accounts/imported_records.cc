@@ -146,20 +146,21 @@ void imported_records::store_voucher(voucher_id voucher, on_stored done) {
 }
 
 void imported_records::store_customer(guest_contact contact, on_stored done) {
-  auto const id = customer_for(contact.email);
+  auto const [email, number, language] = std::move(contact);
+  auto const id = customer_for(email);
   auto const key = std::to_underlying(id);
   auto account = stored_account{.id = id,
                                 // No username that somebody registers has a colon.
                                 .username = "customer:" + customer_id_text(id),
-                                .email = with_.seals.seal(contact.email, {"accounts.email", key}),
-                                .email_key = email_key(with_.keys, contact.email),
-                                .speaks = contact.language,
+                                .email = with_.seals.seal(email, {"accounts.email", key}),
+                                .email_key = email_key(with_.keys, email),
+                                .speaks = language,
                                 .password = with_.hasher.of_nothing(),
                                 .created_at = with_.time.now()};
   auto phone = std::optional<stored_phone>{};
-  if (!contact.phone.empty()) {
-    phone = {.number = with_.seals.seal(contact.phone, {"phones.number", key}),
-             .hash = phone_search_key(with_.keys, contact.phone)};
+  if (!number.empty()) {
+    phone = {.number = with_.seals.seal(number, {"phones.number", key}),
+             .hash = phone_search_key(with_.keys, number)};
   }
   decide<void>(
       with_.writes,

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "platform/base/currency_digits.h"
 #include "platform/i18n/local_format.h"
 #include "platform/render/page_pen.h"
@@ -207,7 +209,7 @@ class invoice_pages {
         y_ += kSumHeight;
         auto const base = rates_.size() > 1 ? " × " + invoice_amount(each.net, i_) : "";
         auto const rate = rate_text(each.country, each.permille, i_.in);
-        draw_sum(p_, y_, i_.label("invoice.tax") + " " + rate + base,
+        draw_sum(p_, y_, fmt::format("{} {}{}", i_.label("invoice.tax"), rate, base),
                  invoice_amount(each.tax(), i_), false);
       }
     } else {

@@ -24,7 +24,7 @@ constexpr auto kAccountNumberMax = std::size_t{32};
 
 // It may be empty.
 result<std::string> account_number(std::string_view typed, std::string const& field) {
-  auto const number = std::string{trim(half_width(typed), kWhitespace)};
+  auto number = std::string{trim(half_width(typed), kWhitespace)};
   auto const is_allowed = [](char c) {
     return is_alnum(c) || std::string_view{" .-_:/"}.contains(c);
   };

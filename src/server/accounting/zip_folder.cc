@@ -57,7 +57,7 @@ std::filesystem::path zip_folder::add(std::string name) {
 
 void zip_folder::add(std::string name, std::string_view content) {
   auto out = std::ofstream{add(std::move(name)), std::ios::binary};
-  if (!out.write(content.data(), std::ssize(content)).flush()) {
+  if (!(out << content).flush()) {
     throw std::system_error{errno, std::generic_category(), "cannot write a file of an export"};
   }
 }

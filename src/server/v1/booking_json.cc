@@ -248,7 +248,7 @@ contract::Booking booking_json(request_context const& c,
 std::optional<contract::text> former_reference_json(request_context const& c, order_id booking) {
   auto reference = c.accounts.imports().reference_of(booking);
   if (reference.empty()) return std::nullopt;
-  return std::move(reference);
+  return contract::text{std::move(reference)};
 }
 
 std::vector<contract::rendered_json> journey_legs_json(public_context const& c,
