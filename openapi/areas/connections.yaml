@@ -124,7 +124,7 @@ schemas:
     required: [name, done]
     additionalProperties: false
     properties:
-      name: {type: string, enum: [timetable, site, https, mail, payments, test_mode, backups, second_factor, tax, seller_address, terms]}
+      name: {type: string, enum: [timetable, site, https, mail, payments, test_mode, backups, second_factor, tax, seller_address, terms, tax_distances]}
       done: {type: boolean}
 
   ConnectionSection:

@@ -143,6 +143,7 @@ schemas:
         description: The flag or file that takes precedence in this run, such as `--hold-seconds`.
       min: {type: integer}
       max: {type: integer, description: "Of tax rates, in thousandths."}
+      services_lacking_km: {type: array, items: {type: string}, description: "Of tax rates: up to ten services whose tax depends on kilometres that the timetable lacks."}
       unit: {type: string, enum: [seconds, minutes, hours, days, percent]}
       choices:
         type: array

@@ -82,7 +82,7 @@ class Company extends Operator {
 
   async missingSteps() {
     const { checklist } = await this.get('admin/connections')
-    return checklist.filter(({ name, done }) => !done && ['tax', 'seller_address', 'terms'].includes(name)).map(({ name }) => name)
+    return checklist.filter(({ name, done }) => !done && ['tax', 'seller_address', 'terms', 'tax_distances'].includes(name)).map(({ name }) => name)
   }
 }
 
@@ -150,6 +150,28 @@ async function countries(company) {
   company.same('an unknown country is refused', [refused.status, refused.body.field], [422, 'country'])
   const wrongFile = company.import('native', Object.entries({ ...files, 'network.toml': `${files['network.toml']}country = "Germany"\n` }))
   company.check('also in a file', wrongFile.code !== 0 && wrongFile.said.includes('ISO 3166-1'), wrongFile.said)
+}
+
+async function missingKilometres(company) {
+  const warnings = async () => {
+    const { settings } = await company.get('admin/catalog/settings')
+    return [settings.find(({ name }) => name === 'tax-rates').services_lacking_km, (await company.missingSteps()).includes('tax_distances')]
+  }
+  const general = { from: '2020-01-01', permille: 190 }
+  const withBranch = (start, end) => company.imports({
+    'stations.csv': `${files['stations.csv']}U,Ulrichsberg\n`,
+    'services.csv': `${files['services.csv']}D3,D3,bus,bus49,daily\n`,
+    'stops.csv': `${files['stops.csv']}D3,1,T,,18:00,${start}\nD3,2,U,18:40,,${end}\n`,
+  })
+  await withBranch('', '')
+  await company.set({ 'tax-rates': [general] })
+  company.same('one rate needs no kilometres', await warnings(), [[], false])
+  await company.set({ 'tax-rates': [general, { ...general, permille: 70, up_to_km: 50 }] })
+  company.same('a rate for short rides names the service without them', await warnings(), [['D3'], true])
+  await company.set({ 'tax-rates': [general], 'station-countries': [{ code: 'AT', stations: ['U'] }] })
+  company.same('and so does a border', await warnings(), [['D3'], true])
+  await withBranch(0, 35)
+  company.same('until the timetable has them', await warnings(), [[], false])
 }
 
 async function terms(company) {
@@ -228,6 +250,7 @@ export async function drill(check) {
     await checkTerms('at first')
     await pastLoad(company)
     await checkTerms('after a rebuild')
+    await missingKilometres(company)
   } finally {
     await company.close()
   }

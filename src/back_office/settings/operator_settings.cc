@@ -16,6 +16,7 @@
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/utf8.h"
+#include "sales/offer/tax_distances.h"
 
 namespace chepiao {
 namespace {
@@ -68,6 +69,8 @@ json::object description_of(general_setting const& row, catalog_bundle const& co
   if (row.type == "tax_rates") {
     out["min"] = 0;
     out["max"] = kTaxPermilleMax;
+    out["services_lacking_km"] =
+        json::value_from(services_lacking_km(invoice_terms_of(content).taxes, *content.schedule));
   }
   return out;
 }

@@ -12,6 +12,7 @@
 #include "catalog/fare/products.h"
 #include "catalog/timetable/position.h"
 #include "platform/base/proportional_shares.h"
+#include "sales/offer/tax_distances.h"
 
 namespace chepiao {
 namespace {
@@ -30,8 +31,7 @@ class ride_countries {
     if (run != nullptr && position(ticket.to) < run->calls.size()) {
       auto const calls = std::span{run->calls}.subspan(
           position(ticket.from), position(ticket.to) - position(ticket.from) + 1);
-      is_measured_ =
-          run->distance_usable && std::ranges::count(calls, kNoDistance, &call::distance_m) == 0;
+      is_measured_ = has_distances(*run, calls);
       for (auto i = std::size_t{1}; i < calls.size(); ++i) {
         add_segment(rules, *schedule, calls[i - 1], calls[i]);
       }

@@ -17,6 +17,7 @@
 #include "platform/runtime/job_board.h"
 #include "platform/text/ascii.h"
 #include "retail/payment/shop_front.h"
+#include "sales/offer/tax_distances.h"
 #include "server/connections/service.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/storage/backup_repository.h"
@@ -58,22 +59,27 @@ class overview {
     auto const has_timetable = std::ranges::any_of(
         c_.schedule.services, [](auto const& each) { return !each.calls.empty(); });
     auto const& invoicing = c_.version.invoicing;
-    return {.site = site_,
-            .sections = contract::list_of(
-                all_sections(), [this](section const& each) { return section_json(each); }),
-            .checklist = {
-                {"timetable", has_timetable},
-                {"site", settings_.has_site()},
-                {"https", site_.starts_with("https://")},
-                {"mail", services_.has_mail && !writes_mail_to_folder()},
-                {"payments", takes_money},
-                {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
-                {"backups", has_backup_elsewhere() || (copy_.copied_until && copy_.error.empty() &&
-                                                       !is_copy_on_data_disk())},
-                {"tax", !invoicing.taxes.rates.empty()},
-                {"seller_address", !invoicing.seller.address.empty()},
-                {"terms", c_.shop.terms_version() != 0},
-                {"second_factor", keys_need_second_factor()}}};
+    auto out = contract::Connections{
+        .site = site_,
+        .sections = contract::list_of(all_sections(),
+                                      [this](section const& each) { return section_json(each); }),
+        .checklist = {
+            {"timetable", has_timetable},
+            {"site", settings_.has_site()},
+            {"https", site_.starts_with("https://")},
+            {"mail", services_.has_mail && !writes_mail_to_folder()},
+            {"payments", takes_money},
+            {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
+            {"backups", has_backup_elsewhere() ||
+                            (copy_.copied_until && copy_.error.empty() && !is_copy_on_data_disk())},
+            {"tax", !invoicing.taxes.rates.empty()},
+            {"seller_address", !invoicing.seller.address.empty()},
+            {"terms", c_.shop.terms_version() != 0},
+            {"second_factor", keys_need_second_factor()}}};
+    if (!services_lacking_km(invoicing.taxes, c_.schedule).empty()) {
+      out.checklist.push_back({"tax_distances", false});
+    }
+    return out;
   }
 
  private:

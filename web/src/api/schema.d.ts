@@ -13817,7 +13817,7 @@ export interface components {
         GoLiveStep: {
             done: boolean;
             /** @enum {string} */
-            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms";
+            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms" | "tax_distances";
         };
         Grant: {
             /** @description Only in the list, for callers who may grant roles over the whole operator. */
@@ -15299,6 +15299,8 @@ export interface components {
             name: string;
             /** @description The flag or file that takes precedence in this run, such as `--hold-seconds`. */
             overridden_by: string | null;
+            /** @description Of tax rates: up to ten services whose tax depends on kilometres that the timetable lacks. */
+            services_lacking_km?: string[];
             title: {
                 en: string;
                 zh: string;

@@ -20,7 +20,7 @@ import SectionForm from './SectionForm.vue'
 type Step = Connections['checklist'][number]['name']
 
 // The steps that are done on another page.
-const pages = { timetable: '/setup', second_factor: '/staff/two-step', tax: '/settings#tax-rates', seller_address: '/settings#seller-address', terms: '/shop/pages/terms' }
+const pages = { timetable: '/setup', second_factor: '/staff/two-step', tax: '/settings#tax-rates', tax_distances: '/settings#tax-rates', seller_address: '/settings#seller-address', terms: '/shop/pages/terms' }
 const isElsewhere = (step: Step): step is keyof typeof pages => step in pages
 
 const router = useRouter()

@@ -17,6 +17,7 @@ export default {
     test_mode: { title: 'Leave test mode', missing: 'Anyone can get test tickets without paying.' },
     backups: { title: 'Back up every day', missing: 'It needs a daily backup on another disk than the data’s, or an off-site copy.' },
     tax: { title: 'Enter your tax rates', missing: 'A sale keeps the tax of its day, so a later rate does not correct it. If you owe none, enter 0 %.' },
+    tax_distances: { title: 'Enter the kilometres of all services', missing: 'Your tax depends on distance, and some services have none. The tax settings name them.' },
     seller_address: { title: 'Enter the seller’s address', missing: 'Invoices need it.' },
     terms: { title: 'Publish your terms', missing: 'Buyers accept no terms, so their orders record none.' },
     second_factor: { title: 'Require two-step verification of administrators', missing: 'A stolen password opens your payment keys and backups.' },

@@ -15,6 +15,7 @@ export default {
     test_mode: { title: '退出测试模式', missing: '任何人都能不付款取得测试车票。' },
     backups: { title: '每日备份', missing: '需要在数据盘以外的磁盘上每日备份，或启用异地副本。' },
     tax: { title: '填写税率', missing: '税额在售出时记录，之后修改税率不会更正。如无需缴税，请填写 0%。' },
+    tax_distances: { title: '填写所有班次的里程', missing: '税额与里程有关，但部分班次没有里程。税率设置中列出了这些班次。' },
     seller_address: { title: '填写销售方地址', missing: '开具发票需要此项。' },
     terms: { title: '发布服务条款', missing: '目前购票人无需同意任何条款，订单也不会记录。' },
     second_factor: { title: '要求管理员使用两步验证', missing: '目前仅凭泄露的密码，就能修改支付密钥和下载备份。' },

@@ -83,6 +83,10 @@ const untaxedCountries = computed(() => {
         <RouterLink to="/go-live" class="underline">{{ $t('c.goLive.steps.mail.title') }}</RouterLink>
       </p>
       <p v-if="untaxedCountries" class="text-warn">{{ $t('c.settings.noRateFor', { countries: untaxedCountries }) }}</p>
+      <p v-if="setting.services_lacking_km?.length" class="text-warn">
+        {{ $t('c.settings.lackingKm', { services: setting.services_lacking_km.join(', ') }) }}
+        <RouterLink to="/catalog/services" class="underline">{{ $t('c.settings.enterKm') }}</RouterLink>
+      </p>
       <p v-if="setting.overridden_by" class="text-warn">
         <StatusTag tone="warn">{{ $t('c.settings.overridden') }}</StatusTag>
         {{ $t('c.settings.overriddenBy', { source: setting.overridden_by, value: valueText(setting, setting.effective) }) }}

@@ -29,6 +29,8 @@ export default {
   upToKm: 'up to {km} km',
   acrossBorder: 'across a border',
   noRateFor: 'No rate for {countries}: that part of a ride is taxed at 0%.',
+  lackingKm: 'Some services have no kilometres, such as {services}. Rates for short rides do not apply to them, and a ride across a border is divided by time.',
+  enterKm: 'Enter their kilometres',
   country: 'Country',
   sellerCountry: 'Same as seller',
   chooseCountry: 'Choose',

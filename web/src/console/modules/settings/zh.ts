@@ -20,6 +20,8 @@ export default {
   upToKm: '{km} 公里以内',
   acrossBorder: '跨境',
   noRateFor: '{countries}尚未设置税率，行程在当地的部分按 0% 计税。',
+  lackingKm: '部分班次没有里程，例如 {services}。短途税率对它们不适用，跨境行程将按时间划分。',
+  enterKm: '填写里程',
   country: '国家或地区',
   sellerCountry: '与销售方相同',
   chooseCountry: '请选择',
