@@ -77,6 +77,26 @@ bool may_group_by_point(std::string_view number) {
          number[number.size() - 4] == '.';
 }
 
+// "05.03.27", as German spreadsheets write a date. Nothing that is imported is of another century.
+std::string with_century(std::string_view date) {
+  auto out = std::string{date};
+  if (std::ranges::count(date, '.') == 2 && date.size() > 3 && date[date.size() - 3] == '.' &&
+      date.find('.') <= 2) {
+    out.insert(date.size() - 2, "20");
+  }
+  return out;
+}
+
+// By its tag or its name.
+std::optional<language> language_called(std::string_view text) {
+  if (is_called(text, {"Chinese", "Chinesisch", "中文", "汉语"})) return language::zh;
+  if (is_called(text, {"English", "Englisch", "英文", "英语"})) return language::en;
+  if (is_called(text, {"German", "Deutsch", "德语"})) return language::de;
+  if (is_called(text, {"French", "Français", "Französisch", "法语"})) return language::fr;
+  if (is_called(text, {"Spanish", "Español", "Spanisch", "西班牙语"})) return language::es;
+  return parse_language(lower_case(text.substr(0, text.find_first_of("-_"))));
+}
+
 bool resolve_passenger_type(tariff const& prices, std::string_view text, traveller& who) {
   auto code = text.empty() ? std::string{passenger_name(passenger_type::adult)} : lower_case(text);
   for (auto const& each : prices.categories) {
@@ -192,7 +212,7 @@ std::optional<std::string> import_table::reference(std::string_view name) {
 std::optional<service_day> import_table::date(std::string_view name) {
   auto const typed = required(name);
   if (!typed) return std::nullopt;
-  auto const day = parse_date(*typed);
+  auto const day = parse_date(with_century(*typed));
   if (!day) return report(refusal_code::date_invalid, name);
   return *day;
 }
@@ -221,7 +241,7 @@ guest_contact import_table::contact() {
                            .phone = normal("phone", [](auto typed) { return normal_phone(typed); }),
                            .language = default_language()};
   if (auto const tag = text("language"); !tag.empty()) {
-    auto const known = parse_language(lower_case(tag.substr(0, tag.find_first_of("-_"))));
+    auto const known = language_called(tag);
     if (!known) report(refusal_code::value_invalid, "language");
     out.language = known.value_or(out.language);
   }
