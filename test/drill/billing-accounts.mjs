@@ -158,6 +158,7 @@ async function firstInvoice(check, operator, inbox, school, { month, pass, kept,
   const row = await listed(operator, invoice)
   // Each ticket's tax was rounded when it was sold. The voucher lowers none.
   check('it is in the normal list, with the tax of each rate', row?.month === month && Math.abs(row.tax.amount - taxOf(passPrice, 19) - taxOf(fares + 5000, 7)) <= 3, JSON.stringify(row))
+  check('and the total that this tax is of', row.total.amount === invoice.total.amount + 5000, JSON.stringify(row))
   const [pdf, xml] = [await file(operator, invoice, 'pdf'), await file(operator, invoice, 'xml')]
   const missing = missingTexts(pdf.bytes, [terms.buyer.name, pass.reference, kept.reference, refundedLater.reference, 'Ten rides', 'Paid by voucher', 'DE89 3704 0044 0532 0130 00', invoice.due_date])
   check('it names the bookings, the due date and the bank account', missing.length === 0 && xml.text.includes(`DueDate>${invoice.due_date}<`), missing.join())

@@ -207,7 +207,12 @@ class invoice_pages {
     if (is_taxed) {
       for (auto const& each : rates_) {
         y_ += kSumHeight;
-        auto const base = rates_.size() > 1 ? " × " + invoice_amount(each.net, i_) : "";
+        // Recorded tax is a sum of rounded amounts, so it need not be the product.
+        auto const net = invoice_amount(each.net, i_);
+        auto const named = i_.has_recorded_tax
+                               ? fmt::format(" ({} {})", i_.label("invoice.net"), net)
+                               : " × " + net;
+        auto const base = rates_.size() > 1 ? named : "";
         auto const rate = rate_text(each.country, each.permille, i_.in);
         draw_sum(p_, y_, fmt::format("{} {}{}", i_.label("invoice.tax"), rate, base),
                  invoice_amount(each.tax(), i_), false);

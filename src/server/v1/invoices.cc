@@ -15,6 +15,7 @@
 #include "identity/accounts/invoice_book.h"
 #include "retail/documents/invoice_pdf.h"
 #include "retail/documents/invoice_ubl.h"
+#include "retail/documents/other_tenders.h"
 #include "server/common/imported_booking.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
@@ -60,7 +61,8 @@ async_result<Body> with_invoices(request_context const& c,
                         });
 }
 
-contract::Invoice invoice_json(paper_invoice const& each) {
+contract::Invoice invoice_json(paper_invoice each) {
+  take_other_tenders(each);
   return {
       .number = each.number,
       .kind = each.what == paper_invoice::kind::invoice ? "invoice" : "credit_note",
