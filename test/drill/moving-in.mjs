@@ -132,6 +132,8 @@ async function headingsAndAmounts(check, company) {
   const expected = `2 D-1 Jo 2380 L101 ${leg.departs_at} 3A`
   const german = await company.send('bookings/preview', table('Buchungsnr.;Datum;REISEDATUM;Linie;Von;Nach;Fahrgast;Preis;Sitzplatz', 'D-1;01.02.2030;12.03.2030;L101;MUC;SZG;Jo;23,80 €;3a'))
   check('German headings are read, and the preview shows how', shown(german) === expected && german.sample[0].ride.to === leg.to.name, JSON.stringify([german, leg]))
+  const short = await company.send('bookings/preview', table('Buchung;Datum;Linie;Von;Nach;Fahrgast;Preis;Platz;Sprache', 'D-1;12.03.30;L101;MUC;SZG;Jo;23,80;3a;Deutsch'))
+  check('so are a year of two digits and the name of a language', problemsOf(short) === '' && shown(short) === expected, JSON.stringify(short))
   check('of two headings for a column, the vaguer is named as not read', german.ignored_columns.join() === 'Datum')
   const chinese = await company.send('bookings/preview', table('订单号,乘车日期,班次,出发站,到达站,姓名,票价,座位号', 'D-1,2030年3月12日,L101,MUC,SZG,Jo,23.80,3A'))
   check('so are Chinese headings', shown(chinese) === expected, JSON.stringify(chinese))
@@ -213,6 +215,7 @@ async function livingOn(check, company, kim) {
   await company.ok('POST', `admin/departures/${(await company.ride('2030-03-07')).leg.departure_id}/cancel`, {})
   const cancelled = await inbox.email('olga@example.org', 1)
   check('a cancellation is the first that a passenger hears', /cancelled/i.test(cancelled.subject) && cancelled.text.includes('41.00'), cancelled.text)
+  check('it does not say how they had paid', cancelled.text.includes('before we changed our booking system') && !/cash|in person/i.test(cancelled.text), cancelled.text)
   await company.send('bookings?notify=true', table(header, 'B-2001,2030-03-20,L101,MUC,SZG,Tom Told,12,,tom@example.org,en,'))
   const told = await inbox.email('tom@example.org', 1)
   check('on request, a buyer gets the new reference and tickets', told.subject.includes('B-2001') && told.text.includes('nothing to pay') && Object.keys(told.files).some((name) => name.endsWith('.pdf')), told.text)

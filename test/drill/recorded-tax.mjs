@@ -115,7 +115,7 @@ async function checkBorderSales(scene) {
   const [invoice] = await scene.expectDocuments('two countries with one rate have one sum in the XML', order, [`invoice: ${sold}`])
   const note = 'VAT by country in EUR: AT 10.0 % of 35.45 = 3.55; DE 7.0 % of 5.61 = 0.39; SK 10.0 % of 13.64 = 1.36'
   scene.check('whose note has each country', ublValues(invoice.xml, 'Note').join() === note, invoice.xml)
-  await scene.expectPrinted('the PDF has a sum for each country', `orders/${order.order_id}/invoice.pdf`, ['Tax DE 7.0 % × 5.61', 'Tax AT 10.0 % × 35.45', 'Tax SK 10.0 % × 13.64'])
+  await scene.expectPrinted('the PDF has a sum for each country', `orders/${order.order_id}/invoice.pdf`, ['Tax DE 7.0 % (Net 5.61)', 'Tax AT 10.0 % (Net 35.45)', 'Tax SK 10.0 % (Net 13.64)'])
   await scene.expectPrinted('and so has each ticket', `orders/${order.order_id}/tickets.pdf`, ['Includes 7.0 % VAT (DE) EUR 0.20', 'Includes 10.0 % VAT (AT) EUR 1.77', 'Includes 10.0 % VAT (SK) EUR 0.68'])
   await scene.refund(order, 0)
   await scene.expectDocuments('a fee at a rate that the invoice lacks replaces the invoice', order, [
@@ -131,7 +131,7 @@ async function checkTestSale(scene) {
   await scene.invoice(rehearsal)
   await scene.buyer.ok('POST', `orders/${rehearsal.order_id}/refunds`, {})
   const documents = await scene.expectDocuments('a test sale is invoiced and credited', rehearsal, ['invoice: S 19.0 20.00 3.80', 'credit_note: S 19.0 18.00 3.42'])
-  const notice = 'TEST · not a real invoice, no money was paid'
+  const notice = 'TEST · not a real invoice'
   scene.check('in a series of its own, and says so', documents.every(({ number, xml }, index) => number.endsWith(`-TEST-00000${index + 1}`) && ublValues(xml, 'Note')[0] === notice), JSON.stringify(documents))
   await scene.expectPrinted('also on paper', `orders/${rehearsal.order_id}/invoice.pdf`, [notice])
   const after = (await scene.invoice(await scene.sell('S0', 'S1'))).invoices[0].number

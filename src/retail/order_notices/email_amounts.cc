@@ -197,7 +197,7 @@ std::string counter_refund_route(draft const& d) {
   if (d.update.paid_by_agency > minor_units{}) add(agency_refund_route(d));
   if (charged > minor_units{}) add(d.say("email.payment.to_account"));
   if (out.empty() || paid > d.update.paid_by_agency + charged) {
-    add(d.say("email.payment.at_counter", {{"reference", d.reference()}}));
+    add(staff_refund_route(d));
   }
   return out;
 }
@@ -236,6 +236,12 @@ minor_units credited_by(booking_update const& update) {
     out += news.credit == voucher_id{} ? minor_units{} : news.amount;
   }
   return out;
+}
+
+std::string staff_refund_route(draft const& d) {
+  return d.say(d.update.first_order().is_opening ? "email.payment.of_imported_booking"
+                                                 : "email.payment.at_counter",
+               {{"reference", d.reference()}});
 }
 
 std::string refund_route(draft const& d) {
@@ -297,7 +303,7 @@ void add_amounts(draft& d) {
       block.rows.push_back({label, d.money(amount)});
     }
   }
-  // The email begins by saying that nothing was charged.
+  // The reader expects a test to cost nothing.
   if (std::ranges::any_of(d.update.news, [&](order_news const& news) {
         auto const& order = d.update.order(news.order);
         return news.is_sale() && order.is_test && order.vouchers.redeemed > minor_units{};

@@ -87,6 +87,8 @@ minor_units returned_by(booking_update const&);
 minor_units credited_by(booking_update const&);  // the part of that which is credit
 // How a refund would reach the buyer; a sentence or two.
 std::string refund_route(draft const&);
+// Where the buyer collects what staff pay out; a sentence or two.
+std::string staff_refund_route(draft const&);
 // Where the buyer collects what goes back to an agency's funds; a sentence or two.
 std::string agency_refund_route(draft const&);
 // The refund in the news, apart from credit, and where each part of it goes.

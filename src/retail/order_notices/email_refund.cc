@@ -25,6 +25,9 @@ std::string refund_source_label(draft const& d, funding_source const& source) {
     return name.empty() ? d.say("shop.order.refundTo.agency")
                         : d.say("shop.order.refundTo.reseller", {{"name", name}});
   }
+  if (source.tender.is_cash() && d.update.first_order().is_opening) {
+    return d.say("email.payment.by_staff");
+  }
   if (source.tender.is_cash()) return d.say("shop.order.refundTo.cash");
   return source.tender.name.empty() ? d.say("shop.order.refundTo.card") : source.tender.name;
 }
@@ -67,9 +70,7 @@ void add_refund_news(draft& d) {
         return each.source.method == payment_method::counter &&
                !is_account_tender(each.source.tender.code);
       })) {
-    d.add(d.update.is_due_at_counter
-              ? d.say("email.payment.at_counter", {{"reference", d.reference()}})
-              : d.say("email.payment.paid_out"));
+    d.add(d.update.is_due_at_counter ? staff_refund_route(d) : d.say("email.payment.paid_out"));
   }
   if (has(payment_method::voucher)) d.add(d.say("email.payment.voucher_again"));
 }

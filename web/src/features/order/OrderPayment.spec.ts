@@ -30,6 +30,13 @@ it('pays once, however often the button is pressed', async () => {
   expect(pay).toHaveBeenCalledOnce()
 })
 
+it('says that a test payment still spends a voucher', () => {
+  expect(shown().text()).toContain('You won’t be charged')
+  const text = shown({ paid_by_voucher: { amount: 5000, currency: 'CNY' } }).text()
+  expect(text).toContain('really taken from its balance')
+  expect(text).not.toContain('You won’t be charged')
+})
+
 it('tries a failed payment again with the same key', async () => {
   const pay = vi.spyOn(api, 'pay').mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValueOnce(order())
   const view = shown()

@@ -84,7 +84,7 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <p v-if="charged.amount > due.amount" class="mt-3">
       {{ $t('order.payMinimum', { minimum: money(charged), excess: money({ ...due, amount: charged.amount - due.amount }) }) }}
     </p>
-    <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t('order.payMethod') }}</p>
+    <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t(order.paid_by_voucher ? 'order.payMethodWithVoucher' : 'order.payMethod') }}</p>
     <p v-if="due.amount && settings.settings && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
       {{ $t(method ? 'order.balanceOnly' : 'order.counterOnly') }}
     </p>
