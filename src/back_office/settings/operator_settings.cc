@@ -7,6 +7,7 @@
 
 #include "back_office/settings/general_settings.h"
 #include "back_office/settings/invoice_settings.h"
+#include "catalog/fare/tax_distances.h"
 #include "catalog/timetable/known_names.h"
 #include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_view.h"
@@ -16,7 +17,6 @@
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/utf8.h"
-#include "sales/offer/tax_distances.h"
 
 namespace chepiao {
 namespace {

@@ -10,9 +10,9 @@
 #include <boost/container/small_vector.hpp>
 
 #include "catalog/fare/products.h"
+#include "catalog/fare/tax_distances.h"
 #include "catalog/timetable/position.h"
 #include "platform/base/proportional_shares.h"
-#include "sales/offer/tax_distances.h"
 
 namespace chepiao {
 namespace {

@@ -10,6 +10,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "back_office/shop/shop_store.h"
+#include "catalog/fare/tax_distances.h"
 #include "contract/connections.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/identity.h"
@@ -17,7 +18,6 @@
 #include "platform/runtime/job_board.h"
 #include "platform/text/ascii.h"
 #include "retail/payment/shop_front.h"
-#include "sales/offer/tax_distances.h"
 #include "server/connections/service.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/storage/backup_repository.h"
