@@ -31,6 +31,8 @@ const files = {
   { code = "bicycle", kind = "extra", name_en = "Bicycle", amount = 595 },
   { code = "dog", kind = "extra", name_en = "Dog", amount = 300 },
   { code = "ten-trips", kind = "pass", name_en = "Ten-trip card", amount = 11900, rides = 10, valid_days = 180, refund_fee_percent = 10 },
+  { code = "local", kind = "pass", name_en = "Local card", amount = 5350, valid_days = 30, stations = ["S0", "S1"] },
+  { code = "commuter", kind = "pass", name_en = "Commuter card", amount = 10000, valid_days = 30, stations = ["S2", "S3"], refund_fee_percent = 10 },
 ]`,
   'rules.toml': `[[set]]
 id = 1

@@ -107,13 +107,26 @@ async function checkDomesticSales(scene) {
   await scene.expectDocuments('a pass is credited without its fee', pass, ['invoice: S 19.0 100.00 19.00', 'credit_note: S 19.0 90.00 17.10'])
 }
 
+async function checkRoutePasses(scene) {
+  const buy = async (product) => {
+    const pass = await scene.owner.takeCash(await scene.buyer.ok('POST', 'card-orders', { product, holder: { name: 'Ben Example' } }))
+    await scene.invoice(pass)
+    return pass
+  }
+  await scene.expectDocuments('a pass for a short route has the rate of that ride', await buy('local'), ['invoice: S 7.0 50.00 3.50'])
+  // Germany has 10 of its 50 km. The refund is of 29 days, less the fee: 87.00.
+  const commuter = await buy('commuter')
+  await scene.refund(commuter)
+  await scene.expectDocuments('one across a border is divided by distance', commuter, ['invoice: S 7.0 18.69 1.31, S 10.0 72.73 7.27', 'credit_note: S 10.0 63.27 6.33, S 7.0 16.26 1.14'])
+}
+
 async function checkBorderSales(scene) {
   // Of each ticket's 100 km and 30.00, Germany has 10, Austria 65 and Slovakia 25.
   const order = await scene.sell('S2', 'S4', [], [])
   const sold = 'S 10.0 49.09 4.91, S 7.0 5.61 0.39'
   await scene.invoice(order)
   const [invoice] = await scene.expectDocuments('two countries with one rate have one sum in the XML', order, [`invoice: ${sold}`])
-  const note = 'VAT by country in EUR: AT 10.0 % of 35.45 = 3.55; DE 7.0 % of 5.61 = 0.39; SK 10.0 % of 13.64 = 1.36'
+  const note = 'VAT by country in EUR: AT 10.0 % (net 35.45) 3.55; DE 7.0 % (net 5.61) 0.39; SK 10.0 % (net 13.64) 1.36'
   scene.check('whose note has each country', ublValues(invoice.xml, 'Note').join() === note, invoice.xml)
   await scene.expectPrinted('the PDF has a sum for each country', `orders/${order.order_id}/invoice.pdf`, ['Tax DE 7.0 % (Net 5.61)', 'Tax AT 10.0 % (Net 35.45)', 'Tax SK 10.0 % (Net 13.64)'])
   await scene.expectPrinted('and so has each ticket', `orders/${order.order_id}/tickets.pdf`, ['Includes 7.0 % VAT (DE) EUR 0.20', 'Includes 10.0 % VAT (AT) EUR 1.77', 'Includes 10.0 % VAT (SK) EUR 0.68'])
@@ -261,6 +274,7 @@ export async function drill(check) {
     await scene.expectDocuments('a sale from before there were rates stays without tax', untaxed, ['invoice: O 23.80 0.00', 'credit_note: O 21.42 0.00'])
     await checkDomesticSales(scene)
     await checkBorderSales(scene)
+    await checkRoutePasses(scene)
     await checkTestSale(scene)
     const importedAccount = await changeImportedBookings(scene)
     const delayed = await scene.sell('S2', 'S3')

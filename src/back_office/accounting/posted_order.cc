@@ -19,7 +19,7 @@ void visit_posted_order(auto& o, auto& codec) {
   }
   if (codec.presence(o.pass)) {
     codec.fields(o.pass->first_day.days, o.pass->last_day.days, o.pass->rides, o.pass->rides_used);
-    visit_tax_line(o.pass->price, codec);
+    for (auto& line : codec.length(o.pass->lines)) visit_tax_line(line, codec);
   }
   for (auto& part : codec.length(o.replaces)) {
     codec.fields(part.order.high, part.order.low, part.tickets);

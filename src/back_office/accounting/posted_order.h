@@ -24,7 +24,7 @@ struct posted_order {
     service_day last_day{};   // on which it earns all that is left
     std::uint16_t rides = 0;  // 0: it is earned by the day
     std::uint16_t rides_used = 0;
-    tax_line price{};
+    std::vector<tax_line> lines{};  // as those of a ticket
   };
   // Where a refund goes whose event, of an earlier release, names no route.
   struct funding {

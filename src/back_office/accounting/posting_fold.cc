@@ -122,7 +122,8 @@ void posting_fold::set_card(posted_order& order, card_terms card) const {
   order.pass = {.first_day = card.first_day,
                 .last_day = card.last_day,
                 .rides = card.rides,
-                .price = card.tax.lines.empty() ? tax_line{.base = card.price} : card.tax.lines[0]};
+                .lines = card.tax.lines.empty() ? std::vector<tax_line>{{.base = card.price}}
+                                                : card.tax.lines};
 }
 
 void posting_fold::on(order_reserved const& e) {
@@ -201,7 +202,7 @@ void posting_fold::on(card_issued const& e) {
   auto& order = order_for(e.order, entry_kind::sale);
   order.method = reported_.method_of(e.order);
   if (order.pass) {
-    books_.prepay(order, minor_units{} - order.pass->price.gross());
+    for (auto const& line : order.pass->lines) books_.prepay(order, minor_units{} - line.gross());
     sell_pass(books_, order);
   } else {
     books_.prepay(order, minor_units{} - order.gift_card);
@@ -245,13 +246,13 @@ void posting_fold::on(card_refunded const& e) {
     return books_.post(order.is_test ? account_role::test_money : account_role::vouchers, e.amount);
   }
   end_pass(books_, order);
-  auto const& price = order.pass->price;
-  for (auto const& line : share_of_lines(std::span{&price, 1}, e.amount)) {
+  for (auto const& line : share_of_lines(order.pass->lines, e.amount)) {
     books_.sell(order, account_role::passes, line, std::nullopt, -1);
   }
-  auto const fee = without_tax(e.fee, price.rate.permille);
-  books_.earn(order, account_role::passes, price.rate, minor_units{} - fee, std::nullopt);
-  books_.earn(order, account_role::fees, price.rate, fee, std::nullopt);
+  for (auto const& fee : share_of_lines(order.pass->lines, e.fee)) {
+    books_.earn(order, account_role::passes, fee.rate, minor_units{} - fee.base, std::nullopt);
+    books_.earn(order, account_role::fees, fee.rate, fee.base, std::nullopt);
+  }
   order.fees += e.fee;
 }
 

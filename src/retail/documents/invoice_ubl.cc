@@ -175,11 +175,11 @@ std::string exact_totals(paper_invoice const& i) {
                      amount_text(i.gross() - i.net(), i.money), amount_text(i.gross(), i.money));
 }
 
-// "VAT by country in EUR: DE 7.0 % of 2.80 = 0.20; AT 10.0 % of 15.45 = 1.55"
+// "VAT by country in EUR: DE 7.0 % (net 2.80) 0.20; AT 10.0 % (net 15.45) 1.55"
 std::string tax_by_country(paper_invoice const& i) {
   auto parts = std::vector<std::string>{};
   for (auto const& each : i.subtotals()) {
-    parts.push_back(fmt::format("{} {} % of {} = {}", each.country, decimal_text(each.permille, 1),
+    parts.push_back(fmt::format("{} {} % (net {}) {}", each.country, decimal_text(each.permille, 1),
                                 amount_text(each.net, i.money), amount_text(each.tax(), i.money)));
   }
   return fmt::format("VAT by country in {}: {}", i.money.text(), fmt::join(parts, "; "));

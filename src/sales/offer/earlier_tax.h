@@ -21,7 +21,7 @@ struct earlier_tax {
     }
   }
   void fill_in(card_terms& card, instant ordered_at, service_day sold_on) const {
-    if (ordered_at < until && card.tax.empty()) set_tax(card, rules, sold_on);
+    if (ordered_at < until && card.tax.empty()) set_tax(card, rules, nullptr, sold_on);
   }
 };
 

@@ -25,21 +25,22 @@ class ride_countries {
     std::int64_t length = 0;
   };
 
-  ride_countries(held_ticket const& ticket, tax_rules const& rules, timetable const* schedule) {
-    auto const* const run =
-        schedule != nullptr ? schedule->find(ticket.departure.service) : nullptr;
-    if (run != nullptr && position(ticket.to) < run->calls.size()) {
-      auto const calls = std::span{run->calls}.subspan(
-          position(ticket.from), position(ticket.to) - position(ticket.from) + 1);
-      is_measured_ = has_distances(*run, calls);
-      for (auto i = std::size_t{1}; i < calls.size(); ++i) {
-        add_segment(rules, *schedule, calls[i - 1], calls[i]);
+  ride_countries(run_section ride, tax_rules const& rules, timetable const* schedule) {
+    if (ride.run != nullptr) {
+      is_measured_ = has_distances(*ride.run, ride.calls);
+      for (auto i = std::size_t{1}; i < ride.calls.size(); ++i) {
+        add_segment(rules, *schedule, ride.calls[i - 1], ride.calls[i]);
       }
     }
     if (parts_.empty()) add(rules.home, 1);
   }
 
   std::span<part const> parts() const { return {parts_.data(), parts_.size()}; }
+  // The seller's first, so that the direction of the ride does not matter.
+  void sort(std::string_view home) {
+    std::ranges::sort(parts_, {},
+                      [&](part const& p) { return std::pair{p.country != home, p.country}; });
+  }
   std::int64_t length() const { return length_; }
   std::optional<std::int64_t> metres(part const& of) const {
     return is_measured_ ? std::optional{of.length} : std::nullopt;
@@ -95,6 +96,28 @@ class order_rounding {
   boost::container::small_vector<tax_line, 2> sums_;
 };
 
+run_section section_of(held_ticket const& ticket, timetable const* schedule) {
+  auto const* const run = schedule != nullptr ? schedule->find(ticket.departure.service) : nullptr;
+  if (run == nullptr || position(ticket.to) >= run->calls.size()) return {};
+  return {run, std::span{run->calls}.subspan(position(ticket.from),
+                                             position(ticket.to) - position(ticket.from) + 1)};
+}
+
+// Calls visit(rate, gross) for each country's part of a price.
+void divide_by_country(minor_units price,
+                       ride_countries const& ride,
+                       tax_rules const& rules,
+                       taxed_supply supply,
+                       auto const& visit) {
+  auto shares = proportional_shares{price, minor_units{ride.length()}};
+  supply.crosses_border = ride.parts().size() > 1;
+  for (auto const& part : ride.parts()) {
+    supply.country = part.country;
+    supply.metres = ride.metres(part);
+    visit(rules.rate_of(supply), shares.next(minor_units{part.length}));
+  }
+}
+
 }  // namespace
 
 void set_tax(std::span<held_ticket> tickets,
@@ -107,21 +130,15 @@ void set_tax(std::span<held_ticket> tickets,
       if (!ticket.offer->tax.empty()) ticket.offer.edit().tax = {};  // of the ticket it replaces
       continue;
     }
-    auto const ride = ride_countries{ticket, rules, schedule};
+    auto const ride = ride_countries{section_of(ticket, schedule), rules, schedule};
     auto& offer = ticket.offer.edit();
     offer.tax = {.lines = {}, .fees = rules.rate_of({.sold_on = sold_on})};
     auto const add_item = [&](std::string_view product, minor_units price, std::size_t item) {
-      auto shares = proportional_shares{price, minor_units{ride.length()}};
-      for (auto const& part : ride.parts()) {
-        auto const gross = shares.next(minor_units{part.length});
-        if (gross == minor_units{}) continue;
-        auto const rate = rules.rate_of({.sold_on = sold_on,
-                                         .country = part.country,
-                                         .product = product,
-                                         .metres = ride.metres(part),
-                                         .crosses_border = ride.parts().size() > 1});
+      auto const add_line = [&](tax_rate const& rate, minor_units gross) {
+        if (gross == minor_units{}) return;
         offer.tax.lines.push_back(rounding.next(rate, gross, static_cast<std::uint16_t>(item)));
-      }
+      };
+      divide_by_country(price, ride, rules, {.sold_on = sold_on, .product = product}, add_line);
     };
     add_item(offer.product.code.empty() ? std::string_view{kStandardFare} : offer.product.code,
              ticket.price - offer.extras_price(), 0);
@@ -142,10 +159,21 @@ void remove_extras(ticket_offer& offer, bool (sold_extra::*is_removed)() const) 
   }
 }
 
-void set_tax(card_terms& card, tax_rules const& rules, service_day sold_on) {
+void set_tax(card_terms& card,
+             tax_rules const& rules,
+             timetable const* schedule,
+             service_day sold_on) {
   if (rules.rates.empty() || card.kind != product_kind::pass) return;
-  auto const rate = rules.rate_of({.sold_on = sold_on, .product = card.name.code});
-  card.tax = {.lines = {tax_line_of(rate, card.price)}, .fees = rate};
+  auto ride = ride_countries{
+      schedule != nullptr ? longest_ride_among(card.scope.stations, *schedule) : run_section{},
+      rules, schedule};
+  ride.sort(rules.home);
+  card.tax = {};
+  divide_by_country(card.price, ride, rules, {.sold_on = sold_on, .product = card.name.code},
+                    [&](tax_rate const& rate, minor_units gross) {
+                      card.tax.lines.push_back(tax_line_of(rate, gross));
+                    });
+  card.tax.fees = card.tax.lines.front().rate;
 }
 
 }  // namespace chepiao

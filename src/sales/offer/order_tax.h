@@ -17,7 +17,8 @@ void set_tax(std::span<held_ticket>, tax_rules const&, timetable const*, service
 // Removes those extras with their tax. All other tax stays as it was sold.
 void remove_extras(ticket_offer&, bool (sold_extra::*is_removed)() const);
 
-// A gift card has none: what it pays for is taxed.
-void set_tax(card_terms&, tax_rules const&, service_day sold_on);
+// A pass is taxed like the longest ride between its stations. A gift card has no tax: what it pays
+// for is taxed.
+void set_tax(card_terms&, tax_rules const&, timetable const*, service_day sold_on);
 
 }  // namespace chepiao

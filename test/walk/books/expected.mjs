@@ -1,7 +1,7 @@
 // What the accounts of revenue and tax must hold for each booking at the end of today, by the tally.
 import { compensationScheme, pass } from '../company.mjs'
 import { sum } from '../prices.mjs'
-import { lineOf, shareOfItems } from './tax.mjs'
+import { shareOfItems } from './tax.mjs'
 
 const credit = (role, { rate, net, tax }, sign = 1) => [{ role, rate, amount: -sign * net }, { role: 'tax', rate, amount: -sign * tax }]
 const passSale = (world, id) => world.passOf(id).sales.get(id)
@@ -35,24 +35,27 @@ function ticketPostings(world, booking) {
 /** A pass is earned with each ride, and the rest on its last day. */
 function passPostings(world, { reference, cardPrice, sales }) {
   if (!cardPrice) return []
-  const { feeRate: rate, lastDay } = sales.get(reference)
-  const line = lineOf(rate, cardPrice)
-  const ofRide = Math.floor(line.net / world.ridesOf(reference))
+  const { lines, lastDay } = sales.get(reference)
   const rides = world.ticketsOnPass(reference).filter(({ status, takesNoRide }) => status === 'TICKETED' && !takesNoRide)
   const isAhead = (day) => day > world.tally.today
-  const deferred = ofRide * rides.filter(({ day }) => isAhead(day)).length + (isAhead(lastDay) ? line.net - ofRide * rides.length : 0)
-  return [...credit('passes', { ...line, net: line.net - deferred }), { role: 'deferred_passes', rate, amount: -deferred }]
+  return lines.flatMap((line) => {
+    const ofRide = Math.floor(line.net / world.ridesOf(reference))
+    const deferred = ofRide * rides.filter(({ day }) => isAhead(day)).length + (isAhead(lastDay) ? line.net - ofRide * rides.length : 0)
+    return [...credit('passes', { ...line, net: line.net - deferred }), { role: 'deferred_passes', rate: line.rate, amount: -deferred }]
+  })
 }
 
-/** An order's fees are rounded once. */
-const feePostings = ({ sales, view }) => [...sales].flatMap(([id, { feeRate }]) =>
-  credit('fees', lineOf(feeRate, sum(view.money.history.filter(({ what, order_id: order }) => what === 'fee' && order === id), ({ total }) => total.amount))))
+/** An order's fees are rounded once. Those of a pass have its rates. */
+const feePostings = ({ sales, view }) => [...sales].flatMap(([id, { feeRate, lines }]) => {
+  const fees = sum(view.money.history.filter(({ what, order_id: order }) => what === 'fee' && order === id), ({ total }) => total.amount)
+  return shareOfItems(lines ? [{ lines }] : [], fees, feeRate).flatMap((line) => credit('fees', line))
+})
 
 /** The lines of what an import brought. The former system has declared their tax. */
-export function openingLines({ importedOn, reference, cardPrice, sales }) {
+export function openingLines({ importedOn, reference, sales }) {
   if (importedOn === undefined) return []
-  const { feeRate, items } = sales.get(reference)
-  return items ? [...items.values()].flat().flatMap(({ lines }) => lines) : [lineOf(feeRate, cardPrice)]
+  const sale = sales.get(reference)
+  return sale.lines ?? [...sale.items.values()].flat().flatMap(({ lines }) => lines)
 }
 
 /** [{reference, role, rate, amount}], where a credit is negative. */

@@ -1,6 +1,6 @@
 // The tally's record of each sale's tax, made when its order is first read and never changed.
 import { dayOf, pass } from '../company.mjs'
-import { rateFor, taxOfTickets } from './tax.mjs'
+import { rateFor, taxOfPass, taxOfTickets } from './tax.mjs'
 
 /** Tickets that the operator moves whole keep their tax, without that of an extra which is refunded. */
 function movedSale(booking, tickets) {
@@ -20,14 +20,15 @@ function newSale(sale, tickets) {
   return { feeRate: rateFor(sale), items: new Map(tickets.map(({ id }, i) => [id, items[i]])) }
 }
 
-/** Adds to `booking.sales`, by order: its `feeRate`, and the `items` of each ticket or the `lastDay` of a pass. */
+/** Adds to `booking.sales`, by order: its `feeRate`, and the `items` of each ticket or the `lines` and `lastDay` of a pass. */
 export function recordSales({ tally }, booking, isMoved) {
   for (const order of booking.view.orders.filter(({ order_id: id }) => !booking.sales.has(id))) {
     const tickets = booking.tickets.filter((ticket) => ticket.order === order.order_id)
     // The waitlist sells when it grants the seats.
     const sale = { rules: tally.taxRules, day: order.waits_for ? tally.today : dayOf(Date.parse(order.created_at)) }
     if (order.card) {
-      booking.sales.set(order.order_id, { feeRate: rateFor(sale, { product: pass.code }), lastDay: sale.day + pass.product.valid_days - 1 })
+      const lines = taxOfPass(sale, order.total.amount)
+      booking.sales.set(order.order_id, { feeRate: lines[0].rate, lines, lastDay: sale.day + pass.product.valid_days - 1 })
     } else if (tickets.length > 0) {
       booking.sales.set(order.order_id, (isMoved && order.replaces && movedSale(booking, tickets)) || newSale(sale, tickets))
     }

@@ -1,5 +1,5 @@
 // The tax of sales, worked out from the company's data and the manual alone. A line is {rate, net, tax}, and a rate is "DE:190".
-import { borders, dateOf, distance, homeCountry, services } from '../company.mjs'
+import { borders, dateOf, distance, homeCountry, pass, services } from '../company.mjs'
 import { sum } from '../prices.mjs'
 import { stopIndex } from '../tally.mjs'
 
@@ -59,6 +59,14 @@ export function taxOfTickets(sale, tickets) {
       return { extra, lines: countries.map(([country, km], i) => nextLine(rateFor(sale, { ...supply, country, km }), parts[i])) }
     })
   })
+}
+
+/** A pass is taxed like the ride between its outermost stations. */
+export function taxOfPass(sale, price) {
+  const { stations } = pass.product
+  const countries = countriesOf({ service: '11', from: stations[0], to: stations.at(-1) })
+  const parts = divide(price, countries.map(([, km]) => km))
+  return countries.map(([country, km], i) => lineOf(rateFor(sale, { product: pass.code, country, km, crossesBorder: countries.length > 1 }), parts[i]))
 }
 
 /** The lines of an amount that goes back: out of the fare, then out of each extra, and the rest at `otherRate`. */

@@ -40,7 +40,7 @@ void record_tax(selling_rules const& rules, std::span<event> events, instant now
     } else if (auto* const granted = std::get_if<order_granted>(&each)) {
       set_tax(granted->tickets, *rules.taxes, &rules.schedule, today());
     } else if (auto* const card = std::get_if<card_ordered>(&each)) {
-      set_tax(card->card, *rules.taxes, today());
+      set_tax(card->card, *rules.taxes, &rules.schedule, today());
     }
   }
 }
