@@ -208,6 +208,8 @@ async function livingOn(check, company, kim) {
   const quote = await company.ok('POST', `${path}/refund-quotes`, request)
   const refund = await company.ok('POST', `${path}/refunds`, { ...request, quote: quote.quote })
   check('staff pay a refund out', refund.cash_paid_out.amount > 0 && refund.cash_paid_out.amount + quote.fee.amount === 2985, JSON.stringify([quote, refund.cash_paid_out]))
+  const paidOut = await inbox.email('kim@example.org', 2)
+  check('whose email does not say how the buyer had paid', paidOut.text.includes('paid this refund out') && !/cash|in person/i.test(paidOut.text), paidOut.text)
   const { legs: [later] } = (await company.ok('GET', 'journeys?from=SZG&to=VIE&date=2030-03-14')).journeys[0]
   const changed = await company.call('POST', `orders/${own.find(({ card }) => !card).order_id}/changes`, { departure_id: later.departure_id, from: 'SZG', to: 'VIE', class: 'seat' }, ana)
   check('a booking can be changed', changed.status < 300 && changed.body.replaces !== undefined, changed.text)

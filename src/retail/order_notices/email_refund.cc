@@ -70,7 +70,10 @@ void add_refund_news(draft& d) {
         return each.source.method == payment_method::counter &&
                !is_account_tender(each.source.tender.code);
       })) {
-    d.add(d.update.is_due_at_counter ? staff_refund_route(d) : d.say("email.payment.paid_out"));
+    auto const* const paid_out = d.update.first_order().is_opening
+                                     ? "email.payment.paid_out_of_import"
+                                     : "email.payment.paid_out";
+    d.add(d.update.is_due_at_counter ? staff_refund_route(d) : d.say(paid_out));
   }
   if (has(payment_method::voucher)) d.add(d.say("email.payment.voucher_again"));
 }

@@ -43,7 +43,7 @@ export default {
     number: 'Number',
     month: 'Month',
     due: 'Due date',
-    total: 'Total',
+    total: 'Payable',
     email: 'Email',
     status: 'Status',
     emailed: 'Emailed',

@@ -41,7 +41,7 @@ export default {
     number: '发票号',
     month: '月份',
     due: '到期日',
-    total: '合计',
+    total: '应付',
     email: '邮件',
     status: '状态',
     emailed: '已发送',
