@@ -51,10 +51,12 @@ export async function hostOffer(world, { rides, party, promo, byTask }) {
   return { total: cents(total), accept, paysBy: byTask ? 'counter' : 'balance' }
 }
 
+const openPnr = async (world, { pnr }) => ({ ...await host(world, 'SI', 'IG', `RT${pnr}`), tickets: (await host(world, `DETR:CN/${pnr}`)).tickets })
+
 /** The PNR with all its tickets, or nothing once it has been deleted. */
-export async function readPnr(world, { pnr }) {
+export async function readPnr(world, booking) {
   try {
-    return { ...await host(world, 'SI', 'IG', `RT${pnr}`), tickets: (await host(world, `DETR:CN/${pnr}`)).tickets }
+    return await openPnr(world, booking)
   } catch (error) {
     if (error.code === 'no_pnr') return undefined
     throw error
@@ -93,7 +95,7 @@ const asQuote = (data) => Object.fromEntries(Object.entries({ to_pay: 'to_pay', 
 
 /** Quotes a refund, a change or other extras. `take` then carries it out, and pays for it. */
 export async function quoteAtHost(world, booking, asked) {
-  const shown = await readPnr(world, booking)
+  const shown = await openPnr(world, booking)
   if (asked.kind === 'refund') {
     const refund = `TRFD:TN/${asked.given.map(({ id }) => shown.tickets.find((each) => each.ticket_id === id).number).join('/')}`
     return { ...asQuote(await host(world, refund)), take: () => host(world, `${refund}/D`) }

@@ -65,6 +65,8 @@ const reasons = {
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),
   already_refunded: someGiven((tally, ticket) => ticket.status === 'REFUNDED' && tally.isClosed(ticket)),
   change_too_late: hasLeft,
+  // The host deletes a PNR 30 days after its last ride.
+  no_pnr: ({ tally }, { booking }) => booking.live.every(({ day }) => day + 30 <= tally.today),
   already_checked_in: someGiven((_, ticket) => ticket.checkedIn),
   ticket_compensated: ({ compensated }, { given = [] }) => given.some(({ id }) => compensated.has(id)),
   child_alone: leavesLapChild,
