@@ -472,6 +472,7 @@ schemas:
       city_en: {type: string, description: The city in English; empty when unknown., examples: [Beijing]}
       code_assumed: {type: boolean, description: "The feed named no code: this one was made by the importer."}
       address: {type: string}
+      map_url: {type: string, description: "Its position on a public map, if the timetable has one."}
       near: {type: string, description: "Of a station that has a namesake elsewhere: the nearest one with another name."}
       near_en: {type: string}
 

@@ -133,6 +133,27 @@ async function documents(company, inbox) {
   }
 }
 
+async function boardingPoint(company, inbox) {
+  const { check } = company
+  const stations = 'code,name,lat,lon,address,directions\nR,Regensburg,49.012,12.099,Bahnhofstraße 18,Bay <3>\nS,Straubing,,,,\nT,Tann,,,,\n'
+  const map = 'https://www.openstreetmap.org/?mlat=49.01200&mlon=12.09900&zoom=17'
+  const mapOf = async (code) => (await company.get(`stations?q=${code}`)).stations.find((each) => each.code === code).map_url
+  await company.imports({ 'stations.csv': stations })
+  company.same('a station with a position has a map', [await mapOf('R'), await mapOf('S')], [map, undefined])
+  await company.sellAtCounter({ email: 'max@example.org' })
+  const { text, html } = await inbox.email('max@example.org', 1)
+  check('the confirmation leads to the stop', text.includes('Bahnhofstraße 18 · Bay <3>') && text.includes(`Karte: ${map}`), text)
+  check('by a link, and loads nothing', html.includes(`<a href="${map.replaceAll('&', '&amp;')}">`) && html.includes('Bay &lt;3&gt;') && !/src="http/.test(html), html)
+  const order = await company.buyOnline()
+  const ticket = printed(await company.must('GET', `orders/${order}/tickets.pdf`))
+  check('so does the ticket', ticket.includes('Bahnhofstraße 18') && ticket.replaceAll('&amp;', '&').includes(map), ticket)
+  const calendar = (await company.must('GET', `orders/${order}/journey.ics`)).text.replaceAll('\r\n ', '')
+  check('and the calendar event', calendar.includes('LOCATION:Regensburg\\, Bahnhofstraße 18 · Bay <3>\r\n') && calendar.includes(`URL:${map}\r\n`), calendar)
+  await company.set({ country: 'CN' })
+  company.same('in China the map is Amap', await mapOf('R'), 'https://uri.amap.com/marker?position=12.09900,49.01200&coordinate=wgs84')
+  await company.set({ country: null })
+}
+
 async function countries(company) {
   await company.set({ name: 'Donaubus KG', 'seller-address': 'Kai 3, 4020 Linz, Austria' })
   company.same('the seller’s address goes before the time zone', await company.home(), 'AT de,en seller AT')
@@ -245,6 +266,7 @@ export async function drill(check) {
     company.same('the checklist asks for tax, an address and terms', await company.missingSteps(), ['tax', 'seller_address', 'terms'])
     await phoneNumbers(company)
     await documents(company, inbox)
+    await boardingPoint(company, inbox)
     await countries(company)
     const checkTerms = await terms(company)
     await checkTerms('at first')

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/i18n/map_link.h"
 #include "platform/i18n/translator.h"
 #include "platform/text/ascii.h"
 #include "platform/text/image_header.h"
@@ -36,6 +37,13 @@ std::string plain_block(email_block const& block, language in) {
   return out;
 }
 
+// The only values that become links are those of maps.
+std::string html_value(std::string const& value) {
+  auto const map = map_name(value);
+  return map.empty() ? html_text(value)
+                     : fmt::format(R"(<a href="{}">{}</a>)", html_text(value), map);
+}
+
 std::string html_rows(email_block const& block) {
   auto const is_amounts = block.style == block_style::amounts;
   auto out = std::string{R"(<table width="100%" style="border-collapse:collapse;font-size:15px">)"};
@@ -50,7 +58,7 @@ std::string html_rows(email_block const& block) {
         R"(</th><td style="padding:3px 0;{0}{3}">{4}</td></tr>)",
         is_result ? "font-weight:700;border-top:1px solid #cbd5e1;" : "font-weight:400;",
         is_amounts ? "" : label_style, html_text(row.label),
-        is_amounts ? "text-align:right;white-space:nowrap" : "", html_text(row.value));
+        is_amounts ? "text-align:right;white-space:nowrap" : "", html_value(row.value));
   }
   return out + "</table>";
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "platform/i18n/translator.h"
+#include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao {
@@ -53,6 +54,8 @@ std::string seats_and_changes(calendar_event const& leg) {
   for (auto const& change : leg.tickets.front().changes) {
     out += change + '\n';
   }
+  // Some calendars do not show URL.
+  if (auto const& map = leg.tickets.front().map_url; !map.empty()) out += map + '\n';
   return out;
 }
 
@@ -80,7 +83,9 @@ std::string calendar_of(calendar_header const& header,
     line(out, "SUMMARY",
          ics_text(each.is_cancelled ? say("ticket.calendar_cancelled", {{"journey", journey}})
                                     : journey));
-    line(out, "LOCATION", ics_text(first.from));
+    auto const place = blank_controls(first.boarding_point);
+    line(out, "LOCATION", ics_text(place.empty() ? first.from : first.from + ", " + place));
+    if (!first.map_url.empty()) line(out, "URL", first.map_url);
     line(out, "DESCRIPTION",
          ics_text(fmt::format("{}{} {}", each.is_cancelled ? "" : seats_and_changes(each),
                               say("ticket.reference"), header.reference)));

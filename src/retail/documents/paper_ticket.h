@@ -42,6 +42,8 @@ struct paper_ticket {
   std::string proof = {};    // a sentence on what the passenger's type must carry
   std::string summary = {};  // the type, fare and extras; empty for a ticket without an offer
   std::vector<printed_tax> taxes = {};  // that the price includes
+  std::string boarding_point = {};      // its address and directions, for calendars
+  std::string map_url = {};
 };
 
 // A pass or a voucher as it is printed.

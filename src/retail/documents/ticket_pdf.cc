@@ -70,6 +70,7 @@ class ticket_layout {
     y = add(kFirstColumn, y, taxes_in_a_row(t.taxes), {.size = 8}, {kNoteRoom.width, 36});
     y = add(kFirstColumn, y, fmt::format("{}", fmt::join(t.details, " · ")),
             {.size = 10, .bold = true}, {kNoteRoom.width, 46});
+    y = add(kFirstColumn, y, t.map_url, kLabelStyle, kNoteRoom);
     y = add(kFirstColumn, y, t.proof, {.size = 9}, kNoteRoom);
     if (t.is_test) {
       y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);

@@ -7,6 +7,7 @@
 
 #include "catalog/timetable/lines.h"
 #include "catalog/timetable/station_places.h"
+#include "platform/i18n/map_link.h"
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "retail/order_notices/ticket_conditions.h"
@@ -121,6 +122,10 @@ void add_boarding_rows(draft const& d, leg_facts const& leg, email_block& card) 
   }
   if (auto place = boarding_point_text(d.schedule, leg.from.station.id); !place.empty()) {
     card.rows.push_back({d.say("email.itinerary.boarding_point"), std::move(place)});
+  }
+  if (auto const* const stop = d.schedule.find(leg.from.station.id);
+      stop != nullptr && stop->location) {
+    card.rows.push_back({d.say("email.itinerary.map"), map_url(stop->location)});
   }
 }
 

@@ -12,6 +12,7 @@
 #include "catalog/timetable/station_places.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/map_link.h"
 #include "platform/i18n/translator.h"
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/card_pdf.h"
@@ -247,9 +248,9 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
     std::ranges::move(restriction_notes(rules, t, forfeit, language), std::back_inserter(details));
   }
   // Last, since a long text is cut.
-  if (auto const place = boarding_point_text(schedule, leg.from.station.id); !place.empty()) {
-    details.push_back(say("ticket.boarding_point", {{"place", place}}));
-  }
+  auto const place = boarding_point_text(schedule, leg.from.station.id);
+  if (!place.empty()) details.push_back(say("ticket.boarding_point", {{"place", place}}));
+  auto const* const stop = schedule.find(leg.from.station.id);
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
           .service = leg_title(schedule, leg),
           .from = origin.name,
@@ -272,7 +273,9 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
           .is_test = order.is_test,
           .details = std::move(details),
           .proof = proof_note(prices, t, language),
-          .summary = offer_summary(t, words)};
+          .summary = offer_summary(t, words),
+          .boarding_point = place,
+          .map_url = stop != nullptr ? map_url(stop->location) : ""};
 }
 
 std::string ticket_papers::pass_barcode(order_view const& order) const {

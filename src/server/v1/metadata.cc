@@ -17,6 +17,7 @@
 #include "planning/catalog_versions/product_warnings.h"
 #include "platform/base/currency_digits.h"
 #include "platform/crypto/hash.h"
+#include "platform/i18n/map_link.h"
 #include "platform/i18n/operator_wording.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
@@ -203,6 +204,7 @@ result<contract::Stations> search_stations(public_context const& c,
                                   .city_en = places.city_en(id),
                                   .code_assumed = each.code_assumed};
     if (!each.address.empty()) item.address = each.address;
+    if (each.location) item.map_url = map_url(each.location);
     if (auto const landmark = places_of(c.schedule).landmark_of(id)) {
       item.near = c.schedule.find(*landmark)->name;
       item.near_en = english_name(*c.schedule.find(*landmark));

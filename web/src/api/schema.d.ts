@@ -17388,6 +17388,8 @@ export interface components {
             code_assumed: boolean;
             /** @description Pinyin initials. */
             initials: string;
+            /** @description Its position on a public map, if the timetable has one. */
+            map_url?: string;
             /** @description Name as printed. */
             name: string;
             /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */

@@ -8,6 +8,8 @@ import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTick
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { actionsOf, ticketsAllowing, type ActionKind } from '@/features/itinerary/openTickets'
 import { progressText } from '@/features/itinerary/progressText'
+import MapLink from '@/features/station/MapLink.vue'
+import { asItRuns } from '@/features/ticket/asItRuns'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
@@ -61,6 +63,7 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
       <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
       <template v-for="leg in journey.legs.filter(({ state }) => state !== 'lost')" :key="leg.leg">
         <LegNews :leg="leg" :is-open="countOf(refundable, leg.ticket_ids) > 0" />
+        <MapLink v-if="ticketsOf(booking, leg.ticket_ids).some(isLive)" :station="asItRuns(leg).from" class="mb-1" />
         <TicketCard
           v-for="ticket in ticketsOf(booking, leg.ticket_ids).filter(isLive)"
           :key="ticket.ticket_id"
