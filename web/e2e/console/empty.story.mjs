@@ -7,7 +7,7 @@ export const server = { empty: true }
 export const variants = ['en-desktop']
 
 // These are forms, or list what a new installation already has.
-const neverEmpty = ['counter', 'customers', 'vouchers', 'gate', 'catalog/seat-maps', 'catalog/formations', 'catalog/products', 'catalog/rules', 'month-end', 'moving-in', 'go-live', 'wording', 'settings', 'shop/appearance', 'shop/pages', 'staff', 'jobs', 'audit-log']
+const neverEmpty = ['counter', 'customers', 'vouchers', 'gate', 'catalog/seat-maps', 'catalog/formations', 'catalog/products', 'catalog/rules', 'month-end', 'moving-in', 'go-live', 'wording', 'settings', 'shop/appearance', 'shop/pages', 'shop/search-box', 'staff', 'jobs', 'audit-log']
 
 export default async function ({ open, step, server }) {
   const owner = await open()

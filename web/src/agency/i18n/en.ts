@@ -9,10 +9,6 @@ export default {
   office: 'Office',
   operation: 'Operation',
   status: 'Status',
-  copy: 'Copy',
-  copyNamed: 'Copy {name}',
-  copied: 'Copied',
-  copyFailed: 'Copying is blocked here. Select the text and copy it by hand.',
   live: { on: 'Live', off: 'Reconnecting' },
   kinds: { rail: 'Rail', air: 'Air' },
   types: {

@@ -7,10 +7,6 @@ export default {
   office: 'Office',
   operation: '业务类型',
   status: '状态',
-  copy: '复制',
-  copyNamed: '复制{name}',
-  copied: '已复制',
-  copyFailed: '无法自动复制，请手动选中后复制。',
   live: { on: '实时更新中', off: '连接已断开，正在重连' },
   kinds: { rail: '铁路', air: '航空' },
   types: {

@@ -12,6 +12,10 @@ export default {
   account: 'Account',
   myAccount: 'My account',
   rehearsal: 'Restore rehearsal: this server sends no payments, refunds, emails or events, and makes no scheduled backups. Do not sell from it.',
+  copy: 'Copy',
+  copyNamed: 'Copy {name}',
+  copied: 'Copied',
+  copyFailed: 'Copying is blocked here. Select the text and copy it by hand.',
   replaced: 'This server has stopped selling, because another one or the off-site copy may have newer sales. What you see here may be out of date. An administrator can resolve this under Go live → Off-site copy.',
   commonPassword: 'Your password is one of the first that an attacker would try.',
   factorSetup: {

@@ -10,6 +10,10 @@ export default {
   account: '账号',
   myAccount: '我的账号',
   rehearsal: '恢复演练：本服务器不发起支付和退款，不发送邮件和事件，也不做定时备份。请勿用它正式售票。',
+  copy: '复制',
+  copyNamed: '复制{name}',
+  copied: '已复制',
+  copyFailed: '无法自动复制，请手动选中后复制。',
   replaced: '另一台服务器或异地副本中可能有更新的销售记录，本服务器已停止售票，这里显示的内容可能已过时。请管理员在“上线准备”的“异地副本”中处理。',
   commonPassword: '您的密码过于常见，很容易被猜到。',
   factorSetup: {

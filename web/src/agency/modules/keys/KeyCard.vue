@@ -8,7 +8,7 @@ import LinkButton from '@/console/ui/LinkButton.vue'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
-import CopyButton from '../../shared/CopyButton.vue'
+import CopyButton from '@/console/ui/CopyButton.vue'
 import { serverText } from '../../shared/serverText'
 import type { ApiKey } from './api'
 

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import PageSection from '@/console/ui/PageSection.vue'
 import TabView from '@/console/ui/TabView.vue'
 import { useSettingsStore } from '@/stores/settings'
-import CodeBlock from '../../shared/CodeBlock.vue'
+import CodeBlock from '@/console/ui/CodeBlock.vue'
 import { hasRail } from '../../shared/rail'
 import { sampleRequest } from './keyText'
 

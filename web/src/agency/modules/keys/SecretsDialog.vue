@@ -5,7 +5,7 @@ import CheckField from '@/console/ui/CheckField.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
-import CodeBlock from '../../shared/CodeBlock.vue'
+import CodeBlock from '@/console/ui/CodeBlock.vue'
 import type { Secrets } from './api'
 
 defineProps<{ secrets: Secrets }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A string to sign, with its line breaks made visible and everything from the first difference on marked.
 import { computed } from 'vue'
-import CopyButton from '../../shared/CopyButton.vue'
+import CopyButton from '@/console/ui/CopyButton.vue'
 import { splitAtByte } from './pastedRequest'
 
 const { text, differsAt } = defineProps<{ label: string; text: string; differsAt: number | null }>()

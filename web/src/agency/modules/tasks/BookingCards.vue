@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A card for the booking, and one for each passenger or ticket.
 import StatusTag from '@/console/ui/StatusTag.vue'
-import CopyButton from '../../shared/CopyButton.vue'
+import CopyButton from '@/console/ui/CopyButton.vue'
 import type { Booking } from './booking'
 import JsonValue from './JsonValue.vue'
 import { isEmpty } from './resultShape'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A value as JSON, on request.
 import { ref } from 'vue'
-import CodeBlock from '../../shared/CodeBlock.vue'
+import CodeBlock from '@/console/ui/CodeBlock.vue'
 
 defineProps<{ value: unknown }>()
 const isOpen = ref(false)

@@ -3,7 +3,7 @@
 // tables, and text of several lines as a screen.
 import { computed, ref } from 'vue'
 import UiButton from '@/ui/UiButton.vue'
-import CodeBlock from '../../shared/CodeBlock.vue'
+import CodeBlock from '@/console/ui/CodeBlock.vue'
 import JsonTable from './JsonTable.vue'
 import { isEmpty, isObject, isScalar, tableColumns, type JsonObject } from './resultShape'
 import { tripsAnywhereIn, tripsOf } from './trips'

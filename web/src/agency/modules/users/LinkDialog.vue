@@ -2,7 +2,7 @@
 // Shows a link to pass on. `path` is below /agency.
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
-import CopyButton from '../../shared/CopyButton.vue'
+import CopyButton from '@/console/ui/CopyButton.vue'
 
 const { path } = defineProps<{ heading: string; text: string; path: string }>()
 defineEmits<{ close: [] }>()

@@ -5,6 +5,13 @@ export default {
   openShop: 'View in the shop',
   preview: 'Preview',
   publish: 'Publish',
+  searchBox: {
+    title: 'Search box',
+    description: 'Paste this HTML into your company’s website. Visitors search there, and see the results in your shop. It takes on the website’s style, and needs no script.',
+    language: 'Language of the labels',
+    code: 'HTML to paste',
+    leadsTo: 'It leads to {site}. Paste it again if that address or your stations change.',
+  },
   appearance: {
     title: 'Shop appearance',
     description: 'The name, colour and logo of the shop. Passengers see changes as soon as you publish them.',

@@ -3,6 +3,13 @@ export default {
   openShop: '在售票网站中查看',
   preview: '预览',
   publish: '发布',
+  searchBox: {
+    title: '查询框',
+    description: '把这段代码粘贴到公司网站。访客在那里查询，在售票网站查看结果。它沿用所在网站的样式，不需要脚本。',
+    language: '标签语言',
+    code: '要粘贴的代码',
+    leadsTo: '查询会转到 {site}。该地址或车站有变化时，请重新粘贴。',
+  },
   appearance: {
     title: '网站外观',
     description: '售票网站的名称、颜色和标志，发布后立即生效。',

@@ -21,12 +21,12 @@ function copyBySelection(button: HTMLElement): boolean {
 
 async function copy({ currentTarget }: MouseEvent): Promise<void> {
   const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false)
-  toast(t(isCopied || copyBySelection(currentTarget as HTMLElement) ? 'a.ui.copied' : 'a.ui.copyFailed'))
+  toast(t(isCopied || copyBySelection(currentTarget as HTMLElement) ? 'c.ui.copied' : 'c.ui.copyFailed'))
 }
 </script>
 
 <template>
-  <button type="button" class="grid size-9 shrink-0 place-items-center rounded-lg hover:bg-rail-soft" :aria-label="name ? t('a.ui.copyNamed', { name }) : t('a.ui.copy')" @click="copy">
+  <button type="button" class="grid size-9 shrink-0 place-items-center rounded-lg hover:bg-rail-soft" :aria-label="name ? t('c.ui.copyNamed', { name }) : t('c.ui.copy')" @click="copy">
     <Copy class="size-4" aria-hidden="true" />
   </button>
 </template>
