@@ -22,11 +22,13 @@ async function goToPayment(order: Order): Promise<void> {
       {{ $t('app.search') }}
     </RouterLink>
   </UiEmpty>
-  <div v-else>
-    <button type="button" class="-ms-1 mb-1 min-h-11 px-1 text-rail underline-offset-4 hover:underline" @click="router.back()">
-      <span aria-hidden="true">‹</span> {{ $t('common.back') }}
-    </button>
-    <h1 class="mb-5 text-3xl font-semibold tracking-tight">{{ $t('booking.heading') }}</h1>
+  <div v-else class="max-sm:-mt-4">
+    <div class="mb-1 flex flex-wrap items-center gap-x-4 sm:mb-5 sm:block">
+      <button type="button" class="-ms-1 min-h-11 px-1 text-rail underline-offset-4 hover:underline sm:mb-1" @click="router.back()">
+        <span aria-hidden="true">‹</span> {{ $t('common.back') }}
+      </button>
+      <h1 class="text-2xl font-semibold tracking-tight sm:text-3xl">{{ $t('booking.heading') }}</h1>
+    </div>
     <SaleLink :key="legs[0]?.departure_id" :legs="legs" class="mb-5" />
     <BookingForm @placed="goToPayment" />
   </div>

@@ -48,7 +48,7 @@ it('lets the user choose between the places that an ambiguous name may mean', as
 })
 
 it('loads the trains and the lowest fares together, for another day of the week and for the same search', async () => {
-  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2026-12-31', journeys: [] })
+  vi.spyOn(api, 'direct').mockResolvedValue(withSeats(7))
   const { view } = await openResults()
   const summary = view.findComponent(SearchSummary)
   for (const act of [() => view.find('[data-date="2027-01-01"]').trigger('click'), () => summary.vm.$emit('search', summary.props('trip'))]) {
@@ -133,15 +133,31 @@ it('says why the party of an address cannot be sold, and searches nothing', asyn
   expect(direct).not.toHaveBeenCalled()
 })
 
+it('looks for journeys with changes by itself when nothing runs direct', async () => {
+  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2027-01-01', journeys: [] })
+  const [journey] = withSeats(7).journeys
+  vi.spyOn(api, 'planned').mockResolvedValue({ date: '2027-01-01', journeys: [{ ...journey!, legs: [...journey!.legs, ...journey!.legs] }] })
+  const { view, router } = await openResults(undefined, '2027-01-01')
+  await flushPromises()
+  expect(router.currentRoute.value.query['changes']).toBe('1')
+  expect(view.findAllComponents(JourneyCard)).toHaveLength(1)
+  expect(view.text()).not.toContain('Include changes')
+})
+
 it('says that there is no service only after a search with changes', async () => {
   vi.spyOn(api, 'direct').mockResolvedValue({ date: '2026-12-31', journeys: [] })
   vi.spyOn(api, 'planned').mockResolvedValue({ date: '2026-12-31', journeys: [] })
-  const { view, router } = await openResults()
-  vi.mocked(api.lowestFares).mockResolvedValue([{ date: '2027-01-01', status: 'no_service', price: null }])
-  for (const [changes, heading, day] of [[undefined, 'No direct trains found', 'No direct'], ['1', 'No trains found', 'No trains']]) {
-    await router.replace({ query: { ...router.currentRoute.value.query, date: '2027-01-01', changes } })
-    await flushPromises()
-    expect(view.text()).toContain(heading)
-    expect(view.find('[data-date="2027-01-01"]').text()).toContain(day)
-  }
+  const { view } = await openResults(undefined, '2027-01-02')
+  await flushPromises()
+  expect(api.planned).toHaveBeenCalledOnce()
+  expect(view.text()).toContain('No trains found')
+})
+
+it('does not call a day without direct trains one without service', async () => {
+  vi.spyOn(api, 'direct').mockResolvedValue(withSeats(7))
+  const { view } = await openResults()
+  vi.mocked(api.lowestFares).mockResolvedValue([{ date: '2027-01-02', status: 'no_service', price: null }])
+  await view.get('[data-date="2027-01-01"]').trigger('click')
+  await flushPromises()
+  expect(view.get('[data-date="2027-01-02"]').text()).toContain('No direct')
 })

@@ -24,12 +24,15 @@ const store = useSettingsStore()
 const summary = useTemplateRef('summary')
 const list = useTemplateRef('list')
 
-const { trip, party: { checked, problem: partyProblem, check }, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
+const { trip, party: { checked, problem: partyProblem, check }, outward, when, query, firstDate, search, setWhen, setChanges, includeChanges, choose, changeOutward } = useTripSearch()
 const refreshes = ref(0)
 const { results, problem, load } = useJourneyResults(
   () => query.value && { ...query.value, child_prices: checked.value?.kinds.includes('child') || undefined },
   () => (refreshes.value += 1),
 )
+
+const needsChanges = computed(() => results.value?.journeys.length === 0 && !trip.value?.changes)
+watch(needsChanges, (needs) => needs && includeChanges(), { immediate: true })
 
 // Searching for the same again brings it up to date.
 async function submit(next: Trip): Promise<void> {
@@ -100,7 +103,7 @@ watch(
         @choose="search({ ...trip, [problem.field === 'to' ? 'to' : 'from']: $event.code })"
       />
     </template>
-    <UiLoading v-else-if="!results" :label="$t('common.loading')" />
+    <UiLoading v-else-if="!results || needsChanges" :label="$t('common.loading')" />
     <template v-else>
       <AlertList :alerts="results.alerts" />
       <UiNotice v-if="party.promoCode">{{ $t(isEachWay ? 'promo.inReturnSearch' : 'promo.inSearch') }}</UiNotice>
@@ -108,7 +111,7 @@ watch(
         <UiNotice v-if="trip.party.extras?.length">{{ $t('journey.extrasRefused') }}</UiNotice>
         <UiNotice v-if="party.passId">{{ $t('journey.passRefused') }}</UiNotice>
       </template>
-      <UiEmpty v-if="!results.journeys.length" :heading="$t(trip.changes ? 'journey.empty' : 'journey.emptyDirect')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
+      <UiEmpty v-if="!results.journeys.length" :heading="$t('journey.empty')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
       <JourneyList
         v-else
         ref="list"
@@ -121,7 +124,7 @@ watch(
         @choose="choose"
       >
         <template #filters>
-          <UiChip :pressed="trip.changes" @click="setChanges(!trip.changes)">{{ $t('search.withChanges') }}</UiChip>
+          <UiChip v-if="results.journeys.some(({ legs }) => legs.length === 1)" :pressed="trip.changes" @click="setChanges(!trip.changes)">{{ $t('search.withChanges') }}</UiChip>
         </template>
         <UiNotice v-if="results.more">{{ $t('journey.notAllShown') }}</UiNotice>
       </JourneyList>

@@ -4,7 +4,6 @@ import type { NewPassenger, Order } from '@/api/types'
 import { useSaleStart } from '@/composables/useSaleStart'
 import SignInDialog from '@/features/account/SignInDialog.vue'
 import GuestCheckout from '@/features/guest/GuestCheckout.vue'
-import { serviceTitle } from '@/features/journey/serviceTitle'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { atFare } from '@/features/product/fareChoice'
 import { useProductStore } from '@/features/product/productStore'
@@ -30,7 +29,6 @@ import UnconfirmedOrder from './UnconfirmedOrder.vue'
 import type { TicketProducts } from './useBookingProducts'
 import { useCheckout } from './useCheckout'
 
-const FarePicker = defineAsyncComponent(() => import('@/features/product/FarePicker.vue'))
 const PartyExtras = defineAsyncComponent(() => import('@/features/product/PartyExtras.vue'))
 const PassSection = defineAsyncComponent(() => import('./PassSection.vue'))
 
@@ -79,14 +77,16 @@ async function submitOrShowErrors(replaced?: Order): Promise<void> {
 async function focusError(): Promise<void> {
   await nextTick()
   const selectors = ['[data-seat-offer]', '[aria-invalid="true"], [data-form-error]', '[data-submit-error]']
-  selectors.map((selector) => form.value?.querySelector<HTMLElement>(selector)).find(Boolean)?.focus()
+  const error = selectors.map((selector) => form.value?.querySelector<HTMLElement>(selector)).find(Boolean)
+  error?.closest('details')?.setAttribute('open', '')
+  error?.focus()
 }
 </script>
 
 <template>
   <UnconfirmedOrder v-if="unconfirmed" :problem="problem" @retry="retry" />
-  <form v-else ref="form" novalidate class="grid gap-5 lg:grid-cols-[1fr_21rem]" @submit.prevent="submitOrShowErrors()">
-    <div class="min-w-0 space-y-5">
+  <form v-else ref="form" novalidate class="grid gap-3 sm:gap-5 lg:grid-cols-[1fr_21rem]" @submit.prevent="submitOrShowErrors()">
+    <div class="min-w-0 space-y-3 sm:space-y-5">
       <UiNotice v-if="hold" class="flex flex-wrap items-center justify-between gap-3">
         <div>
           <p class="font-semibold">{{ $t('hold.heading') }}</p>
@@ -100,6 +100,7 @@ async function focusError(): Promise<void> {
         :journey="journey"
         :index="index"
         :legs="legs"
+        :fares="products"
         :show-errors="showErrors"
         @fallback="selectFallback"
       >
@@ -108,23 +109,7 @@ async function focusError(): Promise<void> {
             <RouterLink :to="resultsPath ?? '/'" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">{{ $t('booking.otherTrain') }}</RouterLink>
           </FormProblem>
         </template>
-        <template #fares="{ leg }">
-          <FormProblem :problem="problemAt(`fare ${legs.indexOf(leg)}`)" />
-          <template v-if="products.faresOn(leg).offers.length">
-            <p class="mt-4 mb-2 font-semibold" aria-hidden="true">{{ pt('fare.heading') }}</p>
-            <UiProblem v-if="catalog.problem" :problem="catalog.problem" :retry="catalog.load" />
-            <FarePicker
-              v-else-if="catalog.catalog"
-              :model-value="products.faresOn(leg).chosen?.code ?? ''"
-              :offers="products.faresOn(leg).offers"
-              :products="catalog.products"
-              :passengers="products.faresOn(leg).types.length"
-              :passenger-types="products.faresOn(leg).types"
-              :label="legs.length > 1 ? pt('fare.of', { service: serviceTitle(leg.leg) }) : undefined"
-              @update:model-value="products.selectFare(leg, $event)"
-            />
-          </template>
-        </template>
+        <template #fareProblem="{ leg }"><FormProblem :problem="problemAt(`fare ${legs.indexOf(leg)}`)" /></template>
       </JourneySection>
       <UnofferedExtras
         v-for="(codes, journey) in products.extras.unoffered.value"
@@ -156,7 +141,7 @@ async function focusError(): Promise<void> {
       >
         <template #problem="{ leg }"><FormProblem :problem="problemAt(`seats ${legs.indexOf(leg)}`)" /></template>
       </SeatSection>
-      <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
+      <TermsSection :legs="termsLegs" :waitlist="waitlist.active" :folded="fares.length > 1 && fares.every(({ chosen }) => chosen)" />
     </div>
     <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
       <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :deposit="waitlist.active" />

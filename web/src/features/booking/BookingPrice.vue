@@ -14,6 +14,7 @@ import { useProductStore } from '@/features/product/productStore'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import { useSeatList } from '@/features/seat/seatText'
 import { money } from '@/i18n/format'
+import UiDisclosure from '@/ui/UiDisclosure.vue'
 import type { PriceDetails } from './ownHold'
 import { counted, discountLines, extraLines, fareIn, itemisedMax, type PricedTicket, type PriceLine } from './priceLines'
 import type { BookingLeg } from './useBookingLegs'
@@ -64,6 +65,7 @@ function linesOf({ leg: { mode }, offer, fallback, seats }: PricedLeg, legIndex:
 const trains = computed(() =>
   legs.map((each, index) => ({ heading: [serviceTitle(each.leg), each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
 )
+const isLong = computed(() => trains.value.flatMap(({ lines }) => lines).length > itemisedMax)
 const total = computed(() => {
   const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))
   if (quote || !prices[0] || prices.includes(undefined)) return quote?.total
@@ -73,15 +75,18 @@ const total = computed(() => {
 
 <template>
   <div class="space-y-2">
-    <div v-for="({ heading, lines }, index) in trains" :key="index">
-      <p class="font-medium">{{ heading }}</p>
-      <ul class="text-sm text-muted">
-        <li v-for="({ name, price }, n) in lines" :key="n" class="flex justify-between gap-4">
-          <span>{{ name }}</span>
-          <span v-if="price" class="whitespace-nowrap">{{ money(price) }}</span>
-        </li>
-      </ul>
-    </div>
+    <component :is="isLong ? UiDisclosure : 'div'" :class="{ '-my-2': isLong }">
+      <template v-if="isLong" #summary><span class="text-rail">{{ $t('booking.breakdown') }}</span></template>
+      <div v-for="({ heading, lines }, index) in trains" :key="index" class="mb-2">
+        <p class="font-medium">{{ heading }}</p>
+        <ul class="text-sm text-muted">
+          <li v-for="({ name, price }, n) in lines" :key="n" class="flex justify-between gap-4">
+            <span>{{ name }}</span>
+            <span v-if="price" class="whitespace-nowrap">{{ money(price) }}</span>
+          </li>
+        </ul>
+      </div>
+    </component>
     <p v-for="({ name, price }, index) in discountLines(quote?.tickets ?? [])" :key="index" class="flex justify-between gap-4 text-sm text-rail-deep">
       <span>{{ name }}</span>
       <span class="whitespace-nowrap">−{{ money(price) }}</span>

@@ -29,7 +29,7 @@ const nextStep = computed(() => {
 </script>
 
 <template>
-  <section :aria-label="$t('booking.summary')" class="card h-fit space-y-4 p-4 sm:p-5 lg:sticky lg:top-6">
+  <section :aria-label="$t('booking.summary')" class="card h-fit space-y-2 px-4 py-3 sm:space-y-4 sm:p-5 lg:sticky lg:top-6">
     <slot />
     <div v-if="problem" tabindex="-1" data-submit-error class="outline-none">
       <UiNotice v-if="problem.code.startsWith('quote_')" tone="warn">{{ $t('booking.priceChanged') }}</UiNotice>

@@ -12,6 +12,7 @@ import type { BookingLeg } from './useBookingLegs'
 export interface LegFares {
   offers: FareOffer[]
   chosen: FareOffer | undefined
+  preselected: FareOffer | undefined
   // Of the passengers who pay one.
   types: string[]
 }
@@ -39,8 +40,8 @@ export function useBookingFares(legs: () => readonly BookingLeg[], payersOn: (le
     const open = offers.filter((fare) => hasEnough(fare, types.length) && products.isForAll(fare.code, types))
     const journey = draft.chosenJourneys[leg.journeyIndex]?.journey
     const priced = journey && pricedFare(journey, leg.legIndex, leg.classCode)
-    const chosen = offers.find(({ code }) => code === selected.value[leg.key]) ?? open.find(({ code }) => code === priced) ?? cheapestFare(open)
-    return { offers, chosen, types }
+    const preselected = open.find(({ code }) => code === priced) ?? cheapestFare(open)
+    return { offers, chosen: offers.find(({ code }) => code === selected.value[leg.key]) ?? preselected, preselected, types }
   }
 
   const selectFare = ({ key }: BookingLeg, code: string): void => void (selected.value[key] = code)

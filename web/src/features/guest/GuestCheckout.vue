@@ -19,8 +19,8 @@ const beginEarly = (): void => void (guest.email.trim() && prepare().catch(() =>
 </script>
 
 <template>
-  <section v-if="isGuest" class="card p-4 sm:p-6">
-    <h2 class="mb-3 text-xl font-semibold">{{ $t('guest.contact') }}</h2>
+  <section v-if="isGuest" class="card px-4 py-3 sm:p-6">
+    <h2 class="mb-1 text-xl sm:mb-3 font-semibold">{{ $t('guest.contact') }}</h2>
     <UiTextField
       v-model="guest.email"
       type="email"
@@ -31,7 +31,7 @@ const beginEarly = (): void => void (guest.email.trim() && prepare().catch(() =>
       :error="guest.emailError && $t(`guest.${guest.emailError}`)"
       @focusout="beginEarly"
     />
-    <p class="mt-1 -mb-2 text-sm text-muted">
+    <p class="-mb-2 text-sm text-muted">
       {{ $t('guest.haveAccount') }}
       <button type="button" class="min-h-11 px-1 font-medium text-rail underline underline-offset-4" @click="signingIn = true">{{ $t('guest.signIn') }}</button>
     </p>

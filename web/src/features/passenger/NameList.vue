@@ -32,8 +32,8 @@ function add(): void {
 </script>
 
 <template>
-  <div ref="root">
-    <UiButton v-if="typed === undefined" @click="show('')">{{ pt('group.paste') }}</UiButton>
+  <div ref="root" :class="{ 'my-2 w-full': typed !== undefined }">
+    <UiButton v-if="typed === undefined" variant="quiet" class="-me-2 px-2! text-sm" @click="show('')">{{ pt('group.paste') }}</UiButton>
     <template v-else>
       <UiField v-slot="{ id, describedBy, invalid }" :label="pt('group.names')" :hint="pt('group.hint', { count: room })" :error="names.length > room ? pt('group.tooMany', { count: room }) : undefined">
         <textarea :id="id" v-model="typed" rows="6" maxlength="8000" :aria-describedby="describedBy" :aria-invalid="invalid" class="control h-auto py-2" />

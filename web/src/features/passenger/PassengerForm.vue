@@ -64,23 +64,24 @@ async function openDocument(): Promise<void> {
 
 <template>
   <div role="group" :aria-labelledby="headingId" class="min-w-0">
-    <div class="flex min-h-11 items-center justify-between">
-      <h3 :id="headingId" class="font-semibold">
+    <div class="flex min-h-11 items-center">
+      <h3 :id="headingId" class="me-auto font-semibold">
         {{ heading ?? $t('passenger.nth', { n }) }}
-        <span v-if="passenger.type === 'child'" class="font-normal text-muted">· {{ typeName(type) }}</span>
+        <span v-if="passenger.type === 'child' && documentsRequired()" class="font-normal text-muted">· {{ typeName(type) }}</span>
       </h3>
+      <UiButton v-if="!showsDocument" variant="quiet" class="px-2! text-sm" @click="openDocument">{{ $t('passenger.addDocument') }}</UiButton>
       <button
         v-if="removable"
         type="button"
         :aria-label="$t('passenger.remove', { n })"
-        class="grid size-11 place-items-center rounded-full text-2xl leading-none text-muted hover:bg-paper hover:text-danger"
+        class="-me-2 grid size-11 shrink-0 place-items-center rounded-full text-2xl leading-none text-muted hover:bg-paper hover:text-danger"
         @click="$emit('remove')"
       >
         ×
       </button>
     </div>
     <!-- What must be typed comes first; the passenger type precedes the fields that it can make necessary. -->
-    <div ref="fields" class="grid gap-4 sm:grid-cols-2">
+    <div ref="fields" class="grid gap-x-2 gap-y-4 sm:grid-cols-2 sm:gap-x-4" :class="{ 'side-by-side': !showsDocument }">
       <UiTextField v-model="name" :label="$t('passenger.name')" :error="errorAt('name')" :autocomplete="`section-passenger${n} name`" />
       <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
       <template v-if="showsDocument">
@@ -96,6 +97,32 @@ async function openDocument(): Promise<void> {
       </template>
       <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
     </div>
-    <UiButton v-if="!showsDocument" variant="quiet" class="-ms-4 mt-1 text-sm" @click="openDocument">{{ $t('passenger.addDocument') }}</UiButton>
   </div>
 </template>
+
+<style scoped>
+/* Name and type share a row on a phone, and their hints and errors get the whole width below it. */
+@media (22rem <= width < 40rem) {
+  .side-by-side {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    row-gap: 0;
+  }
+
+  .side-by-side > div {
+    display: contents;
+  }
+
+  .side-by-side :deep(label) {
+    grid-row: 1;
+    align-self: end;
+  }
+
+  .side-by-side :deep(.control) {
+    grid-row: 2;
+  }
+
+  .side-by-side :deep(p) {
+    grid-column: 1 / -1;
+  }
+}
+</style>

@@ -31,12 +31,14 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
 </script>
 
 <template>
-  <section class="card p-4 sm:p-6">
-    <h2 class="mb-1 text-xl font-semibold">{{ $t('passenger.heading') }}</h2>
-    <p class="mb-2 text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
+  <section class="card px-4 py-3 sm:p-6">
+    <div class="flex flex-wrap items-center justify-between gap-x-3">
+      <h2 class="text-xl font-semibold">{{ $t('passenger.heading') }}</h2>
+      <NameList v-if="max >= groupMin && !documentsRequired()" v-model="passengers" :max="max" />
+    </div>
+    <p v-if="documentsRequired() || passengers.length === 1" class="text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
     <slot />
     <KnownTravellers v-if="session.signedIn" v-model="passengers" :max="max" class="my-3" />
-    <NameList v-if="max >= groupMin && !documentsRequired()" v-model="passengers" :max="max" class="my-3" />
     <div ref="list" class="divide-y divide-line">
       <PassengerForm
         v-for="(passenger, index) in passengers"
@@ -47,12 +49,12 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
         :errors="errors[index]"
         :problem="passengerField(problem?.field)?.index === index ? problem : undefined"
         allows-infants
-        class="py-3"
+        class="pb-3 sm:pt-3"
         @update:model-value="set(index, $event)"
         @remove="remove(index)"
       />
     </div>
-    <UiButton v-if="passengers.length < max" class="mt-3" @click="add"><span aria-hidden="true">+</span> {{ $t('passenger.add') }}</UiButton>
+    <UiButton v-if="passengers.length < max" class="sm:mt-3" @click="add"><span aria-hidden="true">+</span> {{ $t('passenger.add') }}</UiButton>
     <p v-else class="mt-3 text-sm text-muted">{{ $t('passenger.limit', { count: max }) }}</p>
   </section>
 </template>

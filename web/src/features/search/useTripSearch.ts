@@ -21,6 +21,8 @@ export interface TripSearch {
   search: (trip: Trip) => Promise<void>
   setWhen: (change: Partial<When>) => void
   setChanges: (changes: boolean) => void
+  // Without a step in the history, which Back could not leave.
+  includeChanges: () => void
   choose: (journey: Journey, classes: string[]) => void
   changeOutward: () => void
 }
@@ -99,6 +101,7 @@ export function useTripSearch(): TripSearch {
   return {
     trip, party, outward, when, query, firstDate, search, setWhen, choose,
     setChanges: (changes) => go({ changes }),
+    includeChanges: () => void router.replace({ query: { ...route.query, changes: '1' } }),
     changeOutward: () => go({}, { outward: undefined, period: undefined, ...noStationFilters }),
   }
 }

@@ -31,9 +31,9 @@ function assignAutomatically(): void {
 </script>
 
 <template>
-  <section class="card p-4 sm:p-6">
-    <h2 id="seats-heading" class="mb-3 text-xl font-semibold">{{ $t('seat.heading') }}</h2>
-    <div role="radiogroup" aria-labelledby="seats-heading" class="grid gap-1 sm:grid-cols-2">
+  <section class="card px-4 pt-3 pb-1 sm:p-6">
+    <h2 id="seats-heading" class="text-xl sm:mb-3 font-semibold">{{ $t('seat.heading') }}</h2>
+    <div role="radiogroup" aria-labelledby="seats-heading" class="grid sm:grid-cols-2 sm:gap-1">
       <label class="flex min-h-11 cursor-pointer items-center gap-3">
         <input type="radio" name="seats" class="size-5 shrink-0 accent-rail" :checked="!choosing" @change="assignAutomatically" />
         {{ $t('seat.auto') }}
@@ -44,7 +44,7 @@ function assignAutomatically(): void {
       </label>
     </div>
     <template v-if="choosing">
-      <div v-for="each in legs" :key="each.key" class="mt-4 border-t border-line pt-4">
+      <div v-for="each in legs" :key="each.key" class="mt-2 border-t border-line py-3">
         <h3 class="mb-2 flex flex-wrap justify-between gap-x-4">
           <span><span class="me-1 font-semibold">{{ serviceTitle(each.leg) }}</span> {{ placeName(each.leg.from) }} → {{ placeName(each.leg.to) }}</span>
           <span class="text-rail">{{ seatList(each.seats, each.classCode, each.leg.mode) }}</span>

@@ -1,0 +1,105 @@
+// A family of four comes from the company's website, and books a return with a change on a phone.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { fileURLToPath } from 'node:url'
+import { Inbox } from '../../../test/drill/guest-mail.mjs'
+import { visible } from '../browser.mjs'
+import { signInToApi } from '../console/harness.mjs'
+import { closeNow, startServer as startDemoServer } from '../console/server.mjs'
+import { allTrainsListed } from './search.steps.mjs'
+import { dateIn } from './trips.steps.mjs'
+
+export const variants = ['de-phone', 'zh-desktop', 'en-phone']
+
+export const startServer = async () =>
+  startDemoServer({ feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)), flags: (await new Inbox().start()).flags() })
+
+const names = ['Anna Berg', 'Ben Berg', 'Clara Berg', 'David Berg']
+const screenHeight = 844
+
+export default async function ({ open, step, server, language, device, t }) {
+  await (await signInToApi(server.url, 'staff')).api('PUT', '/admin/languages', { languages: ['en', 'de', 'zh'] })
+  const family = await open({ options: { serviceWorkers: 'block' } })
+  const { page, button, field } = family
+  const [outward, inbound] = [await dateIn(family.api, 9), await dateIn(family.api, 12)]
+  const otherSites = []
+  page.on('request', (request) => new URL(request.url()).hostname !== '127.0.0.1' && otherSites.push(request.url()))
+
+  await step('the console’s search box leads from another site to the connections, where nothing runs direct', async () => {
+    const staff = await open({ username: 'staff' })
+    await staff.page.goto(`${server.url}/console/shop/search-box`)
+    await staff.page.locator('main select').selectOption(language)
+    const code = staff.page.locator('pre', { hasText: language === 'zh' ? '&#' : t('search.submit') })
+    const pasted = await code.innerText()
+    const { site } = await staff.api('GET', '/admin/connections')
+    assert(pasted.includes(`action="${site}/journeys"`), pasted)
+    const html = `<meta name="viewport" content="width=device-width">${pasted.replace(site, server.url)}`
+    await staff.inspect('search-box-code')
+    const website = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html; charset=windows-1252' }).end(html))
+    await once(website.listen(0, '127.0.0.1'), 'listening')
+    try {
+      await page.goto(`http://127.0.0.1:${website.address().port}/`)
+      await field(t('search.from')).fill(language === 'zh' ? '纽伦堡' : 'Nürnberg')
+      await field(t('search.to')).fill('Wien')
+      await field(t('search.when.outward.date')).fill(outward)
+      await field(t('search.when.inbound.date')).fill(inbound)
+      await field(t('party.adults')).fill('2')
+      await family.picture('search-box')
+      await button(t('search.submit')).click()
+      await allTrainsListed(family)
+    } finally {
+      closeNow(website)
+    }
+    await visible(page.getByText(t('journey.changes', { count: 1 })))
+  })
+
+  let taps = 0
+  const tap = (target) => (++taps, target.click())
+
+  await step('the form has one fare to choose for each direction, and is at most three screens long', async () => {
+    await page.goto(`${page.url()}&children=6,9`)
+    await allTrainsListed(family)
+    await tap(page.locator('[data-choice]:enabled').first())
+    await visible(button(t('journey.changeOutward')))
+    await allTrainsListed(family)
+    await tap(page.locator('[data-choice]:enabled').first())
+    const fares = page.getByRole('radiogroup', { name: t('product.fare.heading') })
+    await visible(fares.nth(1))
+    assert.equal(await fares.count(), 2)
+    await tap(fares.last().getByRole('radio', { name: language === 'zh' ? '灵活票' : 'Flex' }))
+    for (const [index, name] of names.entries()) {
+      await tap(field(t('passenger.name')).nth(index))
+      await page.keyboard.type(name)
+    }
+    await tap(field(t('guest.email')))
+    await page.keyboard.type('anna@example.org')
+    await page.keyboard.press('Tab')
+    await visible(page.getByText(t('booking.total'), { exact: true }))
+    await family.inspect('family-form')
+    const height = await page.evaluate(() => document.documentElement.scrollHeight)
+    assert(device !== 'phone' || height <= 3 * screenHeight, `the form is ${height} pixels long`)
+  })
+
+  await step('legs and prices are there for whoever opens them', async () => {
+    await page.getByText(t('booking.byLeg')).first().click()
+    await page.getByText(t('booking.breakdown'), { exact: true }).click()
+    assert.equal(await page.getByRole('radiogroup', { name: t('product.fare.heading') }).count(), 4)
+    assert.equal(await page.getByRole('region', { name: t('booking.summary') }).getByRole('listitem').count(), 16)
+    await family.inspect('family-details')
+  })
+
+  await step('the payment takes at most 12 taps from the results, and each stop is on a map', async () => {
+    await tap(button(t('booking.hold')))
+    await page.waitForURL('**/orders/*')
+    await tap(page.getByRole('button', { name: /€/ }))
+    assert(taps <= 12, `${taps} taps`)
+    const maps = page.locator('a[href^="https://www.openstreetmap.org/"]')
+    await visible(maps.nth(3))
+    assert.match(await maps.first().getAttribute('href'), /mlat=49\.45000&mlon=11\.09000/)
+    const cards = await page.getByRole('article').allInnerTexts()
+    assert.deepEqual(cards.map((text) => /Flex|灵活票/.test(text)), [...Array(8).fill(false), ...Array(8).fill(true)])
+    await family.inspect('family-booking')
+    assert.deepEqual(otherSites, [])
+  })
+}
