@@ -7,7 +7,7 @@ import { Inbox } from '../../../test/drill/guest-mail.mjs'
 import { visible } from '../browser.mjs'
 import { signInToApi } from '../console/harness.mjs'
 import { closeNow, startServer as startDemoServer } from '../console/server.mjs'
-import { allTrainsListed } from './search.steps.mjs'
+import { allTrainsListed, chooseTrain } from './search.steps.mjs'
 import { dateIn } from './trips.steps.mjs'
 
 export const variants = ['de-phone', 'zh-desktop', 'en-phone']
@@ -54,6 +54,8 @@ export default async function ({ open, step, server, language, device, t }) {
     await visible(page.getByText(t('journey.changes', { count: 1 })))
   })
 
+  const flex = language === 'zh' ? '灵活票' : 'Flex'
+  const estimate = () => page.locator('main [aria-live=polite] span').last().innerText()
   let taps = 0
   const tap = (target) => (++taps, target.click())
 
@@ -63,11 +65,13 @@ export default async function ({ open, step, server, language, device, t }) {
     await tap(page.locator('[data-choice]:enabled').first())
     await visible(button(t('journey.changeOutward')))
     await allTrainsListed(family)
+    const offered = await page.locator('[data-choice]:enabled').first().innerText()
     await tap(page.locator('[data-choice]:enabled').first())
     const fares = page.getByRole('radiogroup', { name: t('product.fare.heading') })
     await visible(fares.nth(1))
     assert.equal(await fares.count(), 2)
-    await tap(fares.last().getByRole('radio', { name: language === 'zh' ? '灵活票' : 'Flex' }))
+    assert(offered.includes(await estimate()), offered)
+    await tap(fares.last().getByRole('radio', { name: flex }))
     for (const [index, name] of names.entries()) {
       await tap(field(t('passenger.name')).nth(index))
       await page.keyboard.type(name)
@@ -101,5 +105,18 @@ export default async function ({ open, step, server, language, device, t }) {
     assert.deepEqual(cards.map((text) => /Flex|灵活票/.test(text)), [...Array(8).fill(false), ...Array(8).fill(true)])
     await family.inspect('family-booking')
     assert.deepEqual(otherSites, [])
+  })
+
+  await step('a form without names shows the total of the results, with the return discount', async () => {
+    await family.goto(`/journeys?from=MUC&to=SZG&date=${await dateIn(family.api, 1)}&return_date=${await dateIn(family.api, 2)}&adults=2`)
+    await chooseTrain(family)
+    await visible(button(t('journey.changeOutward')))
+    await allTrainsListed(family)
+    const offered = await page.locator('[data-choice]:enabled').first().innerText()
+    await chooseTrain(family)
+    await visible(page.getByText(t('booking.discounts'), { exact: true }))
+    assert(offered.includes(await estimate()), offered)
+    await page.getByRole('radio', { name: flex }).last().check()
+    assert(!offered.includes(await estimate()), offered)
   })
 }

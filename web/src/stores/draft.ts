@@ -1,6 +1,6 @@
 import { computed, watch } from 'vue'
 import { defineStore } from 'pinia'
-import type { Journey, NewPassenger } from '@/api/types'
+import type { Journey, Money, NewPassenger } from '@/api/types'
 import { defaultDocument } from '@/features/passenger/defaultDocument'
 import { ageGroupOf, isBlank, kindOf, lapInfant, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
 import { extrasBody, type ExtraCounts } from '@/features/product/extraChoice'
@@ -11,6 +11,7 @@ export interface Chosen {
   journey: Journey
   classes: string[] // of each leg
   resultsPath?: string // the page on which it was chosen
+  tripTotal?: Money // what that page showed for the whole trip, up to this journey
 }
 
 // The party of a search, which the booking form starts from.
@@ -64,23 +65,24 @@ export const useDraftStore = defineStore('draft', () => {
   )
 
   // Starts a trip: a return journey chosen earlier is dropped, and so are the extras that were added for other places.
-  function choose(journey: Journey, classes: string[], resultsPath?: string): void {
+  function choose(journey: Journey, classes: string[], resultsPath?: string, tripTotal?: Money): void {
     if (chosen.value && placesOf(chosen.value.journey) !== placesOf(journey)) {
       passengers.value = passengers.value.map((who, index) => (who.extraCounts ? withExtras(who, searchedParty.value.extras?.[index]) : who))
     }
-    chosen.value = { journey, classes, resultsPath }
+    chosen.value = { journey, classes, resultsPath, tripTotal }
     inbound.value = undefined
     if (placed.value) placed.value.isCurrent = false
   }
 
-  function chooseInbound(journey: Journey, classes: string[], resultsPath?: string): void {
-    inbound.value = { journey, classes, resultsPath }
+  function chooseInbound(journey: Journey, classes: string[], resultsPath?: string, tripTotal?: Money): void {
+    inbound.value = { journey, classes, resultsPath, tripTotal }
   }
 
   function setClass(journeyIndex: number, legIndex: number, code: string): void {
     const target = [chosen, inbound][journeyIndex]
     if (!target?.value) return
     target.value = { ...target.value, classes: target.value.classes.map((known, index) => (index === legIndex ? code : known)) }
+    for (const each of chosenJourneys.value) each.tripTotal = undefined
   }
 
   // Fits those already typed in to the party of a search. The same party again leaves the form as it was edited.

@@ -25,6 +25,7 @@ import FormProblem from './FormProblem.vue'
 import HoldConflictDialog from './HoldConflictDialog.vue'
 import HoldSummary from './HoldSummary.vue'
 import JourneySection from './JourneySection.vue'
+import { searchedTotal } from './searchedTotal'
 import UnconfirmedOrder from './UnconfirmedOrder.vue'
 import type { TicketProducts } from './useBookingProducts'
 import { useCheckout } from './useCheckout'
@@ -144,7 +145,7 @@ async function focusError(): Promise<void> {
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" :folded="fares.length > 1 && fares.every(({ chosen }) => chosen)" />
     </div>
     <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
-      <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :deposit="waitlist.active" />
+      <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :searched-total="searchedTotal(legs, products)" :deposit="waitlist.active" />
       <PromoCodeField v-model="promoCode" :note="waitlist.active ? $t('promo.deferred') : undefined" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>
   </form>

@@ -22,6 +22,10 @@ it('names the passenger type, coach and seat of each fare', () => {
   expect(price.text()).toContain('Estimated total¥150')
 })
 
+it('keeps the total of the results until there is a quote', () => {
+  expect(mount(BookingPrice, { props: { ...props, searchedTotal: yuan(135) } }).text()).toContain('Discounts−¥15Estimated total¥135')
+})
+
 it('names no seat for a passenger where an extra decides who sits where', () => {
   useProductStore().catalog = sampleCatalog(sampleProduct(sampleExtra().code, 'Wheelchair place', { has_seats: true }))
   const legs = [{ leg: sampleLeg(), offer, seats: [{ coach: '02', seat: '1A' }, { coach: '02', seat: '1B' }] }]

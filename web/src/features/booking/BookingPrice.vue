@@ -21,10 +21,11 @@ import type { BookingLeg } from './useBookingLegs'
 
 type PricedLeg = Pick<BookingLeg, 'leg' | 'offer'> & Partial<Pick<BookingLeg, 'fallback' | 'seats'>>
 
-const { legs, passengers, quote, expected } = defineProps<{
+const { legs, passengers, quote, searchedTotal, expected } = defineProps<{
   legs: readonly PricedLeg[]
   passengers: readonly NewPassenger[]
   quote?: PriceDetails
+  searchedTotal?: Money
   expected?: (legIndex: number, who: NewPassenger) => PricedTicket
   deposit?: boolean
 }>()
@@ -66,10 +67,17 @@ const trains = computed(() =>
   legs.map((each, index) => ({ heading: [serviceTitle(each.leg), each.offer && className(each.offer)].filter(Boolean).join(' · '), lines: linesOf(each, index) })),
 )
 const isLong = computed(() => trains.value.flatMap(({ lines }) => lines).length > itemisedMax)
-const total = computed(() => {
+const sumOfLines = computed(() => {
   const prices = trains.value.flatMap(({ lines }) => lines.map(({ price }) => price))
-  if (quote || !prices[0] || prices.includes(undefined)) return quote?.total
+  if (!prices[0] || prices.includes(undefined)) return undefined
   return { ...prices[0], amount: prices.reduce((sum, price) => sum + (price?.amount ?? 0), 0) }
+})
+const total = computed(() => quote?.total ?? searchedTotal ?? sumOfLines.value)
+// The results do not say which discounts they include.
+const discounts = computed(() => {
+  if (quote) return discountLines(quote.tickets)
+  const amount = searchedTotal && sumOfLines.value ? sumOfLines.value.amount - searchedTotal.amount : 0
+  return searchedTotal && amount > 0 ? [{ name: t('booking.discounts'), price: { ...searchedTotal, amount } }] : []
 })
 </script>
 
@@ -87,7 +95,7 @@ const total = computed(() => {
         </ul>
       </div>
     </component>
-    <p v-for="({ name, price }, index) in discountLines(quote?.tickets ?? [])" :key="index" class="flex justify-between gap-4 text-sm text-rail-deep">
+    <p v-for="({ name, price }, index) in discounts" :key="index" class="flex justify-between gap-4 text-sm text-rail-deep">
       <span>{{ name }}</span>
       <span class="whitespace-nowrap">−{{ money(price) }}</span>
     </p>

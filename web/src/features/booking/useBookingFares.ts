@@ -50,7 +50,7 @@ export function useBookingFares(legs: () => readonly BookingLeg[], payersOn: (le
     const { key, leg, classCode } = each
     const { chosen } = faresOn(each)
     if (chosen) selectFare(each, chosen.code)
-    const journeys = await api.journeys({ from: leg.from.code, to: leg.to.code, date: dayOf(leg.departs_at) }).catch(() => [])
+    const journeys = await api.journeys({ from: leg.from.code, to: leg.to.code, date: dayOf(leg.departs_at), child_prices: true }).catch(() => [])
     const same = journeys.find(({ legs: [first] }) => first?.departure_id === leg.departure_id && first.from.code === leg.from.code && first.to.code === leg.to.code)
     const fares = same?.classes.find((offer) => offer.class === classCode)?.products
     if (fares) refreshed.set(key, fares)

@@ -71,6 +71,7 @@ it('says at the fares that one has sold out, and does not move to a dearer one',
   await settle()
   expect(checkout.problemAt('fare 0')?.code).toBe('product_sold_out')
   expect(checkout.products.faresOn(checkout.legs.value[0]!).chosen).toMatchObject({ code: 'saver', available: 0 })
+  expect(vi.mocked(api.journeys).mock.lastCall?.[0].child_prices).toBe(true)
 })
 
 it('sends extras for the legs of their direction, and none that a train lacks', async () => {

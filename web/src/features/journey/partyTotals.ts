@@ -7,6 +7,10 @@ import type { Party } from './legOffers'
 export const totalsOf = (offer: ClassOffer): Money[] =>
   (hasFareChoice(offer) ? offer.products! : [offer]).flatMap(({ total }) => total ?? []).sort((a, b) => a.amount - b.amount)
 
+// What the results show for a journey in these classes.
+export const lowestTotal = ({ legs, classes, cheapest }: Journey, [chosen]: readonly string[]): Money | undefined =>
+  legs.length > 1 ? cheapest?.total : classes.filter((offer) => offer.class === chosen).flatMap(totalsOf)[0]
+
 // A journey that was not on sale at the time of the search has no totals, but can be chosen once it is.
 const isPriced = ({ legs }: Journey, { hasTotals = false }: Pick<Party, 'hasTotals'>): boolean => hasTotals && !legs.some(({ on_sale_at }) => on_sale_at)
 

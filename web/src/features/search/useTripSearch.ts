@@ -2,6 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useRoute, useRouter, type LocationQueryRaw } from 'vue-router'
 import type { Journey, JourneyQuery } from '@/api/types'
 import { journeyKey } from '@/features/journey/journeyFilter'
+import { lowestTotal } from '@/features/journey/partyTotals'
 import { dayOf } from '@/i18n/format'
 import { useDraftStore, type Chosen } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
@@ -91,8 +92,9 @@ export function useTripSearch(): TripSearch {
   function choose(journey: Journey, classes: string[]): void {
     if (!trip.value || !party.checked.value) return
     draft.setParty(party.checked.value)
-    if (outward.value) draft.chooseInbound(journey, classes, route.fullPath)
-    else draft.choose(journey, classes, route.fullPath)
+    const total = query.value?.party ? lowestTotal(journey, classes) : undefined
+    if (outward.value) draft.chooseInbound(journey, classes, route.fullPath, query.value?.outward ? total : undefined)
+    else draft.choose(journey, classes, route.fullPath, total)
     if (draft.inbound || !trip.value.inbound) return void router.push({ name: 'book' })
     const inbound = inboundFrom(store.clampDate(arrivalDay(journey)))
     go({ inbound }, { outward: journeyKey(journey), period: undefined, ...noStationFilters })
