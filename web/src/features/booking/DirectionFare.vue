@@ -12,13 +12,13 @@ import type { BookingLeg } from './useBookingLegs'
 const { legs, fares } = defineProps<{ legs: readonly BookingLeg[]; fares: BookingFares; label?: string }>()
 
 const catalog = useProductStore()
-const byLeg = computed(() => legs.map((leg) => ({ ...fares.faresOn(leg), only: leg.offer?.products?.[0] ?? (leg.offer?.price ? { price: leg.offer.price } : undefined) })))
+const byLeg = computed(() => legs.map(fares.faresOn))
 const choice = computed(() => directionFares(byLeg.value))
 // A pass may pay for somebody on one leg only.
 const payers = computed(() => byLeg.value.map(({ types }) => types).reduce((most, types) => (types.length > most.length ? types : most), []))
 
 function select(option: string): void {
-  choice.value.options.find(({ code }) => code === option)?.byLeg.forEach((code, index) => code && fares.selectFare(legs[index]!, code))
+  choice.value.options.find(({ code }) => code === option)?.byLeg.forEach((code, index) => fares.selectFare(legs[index]!, code))
 }
 </script>
 

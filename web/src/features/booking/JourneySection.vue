@@ -31,6 +31,7 @@ const draft = useDraftStore()
 const ownLegs = computed(() => legs.filter(({ journeyIndex }) => journeyIndex === index))
 const hasChanges = computed(() => journey.legs.length > 1)
 const hasFares = (each: BookingLeg): boolean => fares.faresOn(each).offers.length > 0
+const needsLegs = computed(() => ownLegs.value.some(({ tooFewSeats }) => tooFewSeats) || (ownLegs.value.some(hasFares) && !ownLegs.value.every(hasFares)))
 const fareLabel = (own: readonly BookingLeg[]): string | undefined => (legs.length > 1 ? pt('fare.of', { service: own.map(({ leg }) => serviceTitle(leg)).join(' · ') }) : undefined)
 const refused = computed(() => refusedClasses(journey, { passengers: draft.seatsNeeded, hasTotals: draft.isSearchedParty && journey.classes.some((offer) => totalsOf(offer).length) }))
 </script>
@@ -47,8 +48,8 @@ const refused = computed(() => refusedClasses(journey, { passengers: draft.seats
       <slot name="problem" :leg="each" />
       <slot name="fareProblem" :leg="each" />
     </template>
-    <DirectionFare v-if="hasChanges && ownLegs.some(hasFares)" :legs="ownLegs" :fares="fares" :label="fareLabel(ownLegs)" />
-    <component :is="hasChanges ? UiDisclosure : 'div'" :needed="(hasChanges && ownLegs.some(({ tooFewSeats }) => tooFewSeats)) || undefined" :class="{ '-mb-2': hasChanges }">
+    <DirectionFare v-if="hasChanges && ownLegs.every(hasFares)" :legs="ownLegs" :fares="fares" :label="fareLabel(ownLegs)" />
+    <component :is="hasChanges ? UiDisclosure : 'div'" :needed="(hasChanges && needsLegs) || undefined" :class="{ '-mb-2': hasChanges }">
       <template v-if="hasChanges" #summary><span class="text-rail">{{ $t('booking.byLeg') }}</span></template>
       <div v-for="each in ownLegs" :key="each.legIndex" :class="{ 'last:pb-3': hasChanges }">
         <LegHeading v-if="hasChanges" :journey="{ ...journey, legs: ownLegs.map(({ leg }) => leg) }" :index="each.legIndex" />

@@ -4,7 +4,7 @@ import { sampleFares, yuan } from '@/test-samples'
 import { directionFares, type DirectionLeg } from './directionFares'
 
 const [saver, standard, flex] = sampleFares as [FareOffer, FareOffer, FareOffer]
-const leg = (offers: FareOffer[], chosen = offers[0], preselected = offers[0]): DirectionLeg => ({ offers, chosen, preselected, only: undefined })
+const leg = (offers: FareOffer[], chosen = offers[0], preselected = offers[0]): DirectionLeg => ({ offers, chosen, preselected })
 const prices = (...legs: DirectionLeg[]) => directionFares(legs).options.map(({ code, price }) => [code, price.amount])
 
 it('offers each fare once, at the price of all legs and with the fewest places', () => {
@@ -24,8 +24,7 @@ it('shows a choice by leg as the chosen option', () => {
   expect(directionFares([leg(sampleFares, flex), leg(sampleFares, saver)]).chosen).toBe('flex saver')
 })
 
-it('adds the price and terms of a leg that has one fare', () => {
-  const fixed = { ...leg([]), only: saver }
-  expect(directionFares([leg(sampleFares), fixed]).options[2]).toMatchObject({ code: 'flex', terms: saver.terms, price: { amount: flex.price.amount + 6000 } })
-  expect(prices(fixed, fixed)).toEqual([])
+it('promises nothing for a direction in which a leg has no choice', () => {
+  expect(prices(leg(sampleFares), leg([]))).toEqual([])
+  expect(prices(leg([]), leg(sampleFares))).toEqual([])
 })
