@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { onErrorCaptured, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { nameDevice } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
-import { useDraftStore } from '@/stores/draft'
+import { useStages } from '@/composables/useStages'
 import { useNoticeStore } from '@/stores/notices'
 import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
@@ -25,8 +24,7 @@ const orders = useOrderStore()
 const notices = useNoticeStore()
 const challenge = useChallengeStore()
 const failure = shallowRef<Problem>()
-
-void nameDevice()
+const stage = useStages(2)
 
 onErrorCaptured((error) => {
   failure.value = asProblem(error)
@@ -35,8 +33,6 @@ onErrorCaptured((error) => {
 
 useShopHead()
 useOfflineTrips()
-// It must see its order being paid, whichever page the tab was loaded on.
-useDraftStore()
 
 watch(() => route.fullPath, () => (failure.value = undefined))
 
@@ -62,7 +58,7 @@ watch(
 
 <template>
   <div class="flex min-h-dvh flex-col">
-    <AppHeader />
+    <AppHeader v-if="stage >= 1" />
     <!-- On a phone it fills the screen, so that the footer does not jump while a page loads. -->
     <main id="main" tabindex="-1" class="mx-auto w-full max-w-6xl grow px-4 py-6 outline-none max-sm:min-h-dvh sm:px-6 sm:py-10">
       <div class="mb-4 space-y-3 empty:hidden">
@@ -71,7 +67,7 @@ watch(
       </div>
       <RouterView />
     </main>
-    <AppFooter />
+    <AppFooter v-if="stage >= 2" />
     <ChallengeDialog v-if="challenge.shown" />
   </div>
 </template>

@@ -1,19 +1,12 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
 import { shopPageRoutes } from '@/features/shop/routes'
 import { guestDestination } from '@/features/guest/guestGuard'
-import { loadLocaleData } from '@/i18n/format'
 import { useSessionStore } from '@/stores/session'
 import SearchView from '@/views/SearchView.vue'
 import { consoleAddress } from './consoleAddress'
 import { restoreScroll } from './restoreScroll'
 
 const NotFoundView = () => import('@/views/NotFoundView.vue')
-
-const JourneysView = () => {
-  // While the page downloads, instead of in the task that renders it.
-  setTimeout(loadLocaleData)
-  return import('@/views/JourneysView.vue')
-}
 
 function leaveFor(address: string) {
   location.replace(address)
@@ -22,7 +15,7 @@ function leaveFor(address: string) {
 
 export const routes: RouteRecordRaw[] = [
   { path: '/', name: 'search', component: SearchView },
-  { path: '/journeys', name: 'journeys', component: JourneysView, meta: { title: 'search.submit' } },
+  { path: '/journeys', name: 'journeys', component: () => import('@/views/JourneysView.vue'), meta: { title: 'search.submit' } },
   { path: '/book', name: 'book', component: () => import('@/views/BookingView.vue'), meta: { title: 'booking.heading' } },
   { path: '/passes', name: 'cards', component: () => import('@/views/CardsView.vue'), meta: { title: 'app.cards.both' } },
   { path: '/passes/:code', name: 'buy-card', component: () => import('@/views/BuyCardView.vue'), props: true, meta: { title: 'app.cards.both' } },

@@ -16,7 +16,7 @@ export function flatten(catalog: Catalog, prefix = '', texts: Texts = new Map())
   return texts
 }
 
-export const baseKey = (key: string): string => key.replace(/_(zero|one|two|few|many|other)$/, '').replace(/_(rail|bus|ferry)$/, '')
+export const baseKey = (key: string): string => (key.includes('_') ? key.replace(/_(zero|one|two|few|many|other)$/, '').replace(/_(rail|bus|ferry)$/, '') : key)
 
 // The mode that all share. Undefined, which selects the neutral texts, if they differ.
 export const commonMode = <Mode>(modes: readonly Mode[]): Mode | undefined => (new Set(modes).size === 1 ? modes[0] : undefined)

@@ -86,12 +86,6 @@ export function dayText(day: string, width: 'short' | 'long' = 'short'): string 
   return shortDates[tag()]?.day(utc(day).getUTCDate(), monthText(day)) ?? formatDay(day, { month: 'short', day: 'numeric' })
 }
 
-// The first date format and the first currency format load locale data, which is slow on a phone.
-export function loadLocaleData(): void {
-  dayText('2000-01-01', 'long')
-  money({ amount: 0, currency: 'CNY' })
-}
-
 // Instants that no station gives an offset to are shown by the clock of a time zone.
 export const instantText = (instant: string, timeZone: string | undefined) =>
   dateFormat({

@@ -1,4 +1,4 @@
-import { computed, shallowRef } from 'vue'
+import { computed, markRaw, shallowRef } from 'vue'
 import { createI18n, type MessageContext } from 'vue-i18n'
 import { baseKey, render, type Texts } from './catalog'
 import { languages, languageTag, type Language } from './languages'
@@ -25,15 +25,16 @@ export const formatTag = shallowRef<string>(languages[language.value].tag)
 export const operatorMode = shallowRef<string>()
 
 // Each text becomes a message function, so vue-i18n's own syntax (@, |, $, quotes) does not apply to it.
+// Sections are replaced whole and are not reactive, since merging them and reading through proxies is slow.
 export function addTexts(code: Language, texts: Texts): void {
   const messages: Messages = {}
   for (const key of new Set([...texts.keys()].map(baseKey))) {
     const path = key.split('.')
     const name = path.pop()!
-    const section = path.reduce((parent, each) => (parent[each] ??= {}) as Messages, messages)
+    const section = path.reduce((parent, each) => (parent[each] ??= markRaw({})) as Messages, messages)
     section[name] = ({ values }) => render(texts, code, key, { ...values, mode: values['mode'] ?? operatorMode.value }) ?? key
   }
-  i18n.global.mergeLocaleMessage<Record<string, string | object>>(code, messages)
+  i18n.global.setLocaleMessage<Record<string, string | object>>(code, { ...i18n.global.getLocaleMessage(code), ...messages })
 }
 
 export function showLanguage(next: Language, tag: string = languages[next].tag): void {

@@ -9,7 +9,8 @@ export function readStored(key: string): string | undefined {
 
 export function readStoredJson(key: string): unknown {
   try {
-    return JSON.parse(readStored(key) ?? '') ?? undefined
+    // A missing value must not throw: an error while the modules load makes Chrome parse the whole bundle again.
+    return JSON.parse(readStored(key) ?? 'null') ?? undefined
   } catch {
     return undefined
   }

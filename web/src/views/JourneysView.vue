@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
+import { useStages } from '@/composables/useStages'
 import AlertList from '@/features/journey/AlertList.vue'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import type { Party } from '@/features/journey/legOffers'
@@ -23,6 +24,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 const store = useSettingsStore()
 const summary = useTemplateRef('summary')
 const list = useTemplateRef('list')
+const stage = useStages(3)
 
 const { trip, party: { checked, problem: partyProblem, check }, outward, when, query, firstDate, search, setWhen, setChanges, includeChanges, choose, changeOutward } = useTripSearch()
 const refreshes = ref(0)
@@ -68,8 +70,8 @@ watch(
 </script>
 
 <template>
-  <UiLoading v-if="!trip || !when || !store.settings" :label="$t('common.loading')" />
-  <div v-else class="space-y-2 max-sm:-mt-4 sm:space-y-4">
+  <UiLoading v-if="!trip || !when || !store.settings || stage < 1" :label="$t('common.loading')" />
+  <div v-else class="space-y-2 max-sm:-mt-4 sm:space-y-4" :aria-busy="stage < 3 || undefined">
     <SearchSummary ref="summary" :trip="trip" :returning="Boolean(outward)" @search="submit">
       <button
         v-if="results?.journeys.length"
@@ -82,6 +84,7 @@ watch(
     </SearchSummary>
     <ChosenOutward v-if="outward" :chosen="outward" :party="{ ...party, hasTotals: Boolean(checked?.text) }" @change="changeOutward" />
     <DateStrip
+      v-if="stage >= 2"
       :model-value="when.date"
       :first="firstDate"
       :last="store.settings.last_date"
@@ -90,7 +93,8 @@ watch(
       :refreshes="refreshes"
       @update:model-value="setWhen({ date: $event })"
     />
-    <UiProblem v-if="partyProblem" :problem="partyProblem" :retry="partyProblem.field ? undefined : check" />
+    <div v-if="stage < 3" />
+    <UiProblem v-else-if="partyProblem" :problem="partyProblem" :retry="partyProblem.field ? undefined : check" />
     <UiNotice v-else-if="problem?.field === 'outward'" tone="warn">
       <p class="mb-2">{{ $t('journey.outwardGone') }}</p>
       <UiButton @click="changeOutward">{{ $t('journey.changeOutward') }}</UiButton>

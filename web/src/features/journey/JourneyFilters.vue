@@ -42,7 +42,7 @@ const groups = computed(() => {
     group('from_station', 'journey.departureStation', journeys.map(({ legs }) => stationChoice(legs[0]?.from))),
     group('to_station', 'journey.arrivalStation', journeys.map(({ legs }) => stationChoice(legs.at(-1)?.to))),
     group('period', 'journey.time', periods.filter((period) => usedPeriods.has(period)).map((period) => [period, t(`journey.period.${period}`)])),
-    group('kind', 'journey.kind', kinds.map(kindChoice)),
+    group('kind', 'journey.kind', [...new Set(kinds)].map(kindChoice)),
     group('class', 'journey.classes', offers.map((offer) => [offer.class, className(offer)])),
   ].filter(({ list, choices }) => choices.length > 1 || filter.value[list].length > 0)
 })

@@ -28,13 +28,13 @@ async function mountList(journeys = sampleJourneys()) {
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'requestAnimationFrame', 'cancelAnimationFrame'] }))
 afterEach(() => void vi.useRealTimers())
 
-it('renders the first trains, counts and sorts all, and is busy until it has rendered all', async () => {
+it('renders the first train, counts and sorts all, and is busy until it has rendered all', async () => {
   const { view, router, trains } = await mountList()
-  expect(trains()).toEqual(['G1', 'G2', 'G3'])
+  expect(trains()).toEqual(['G1'])
   expect(view.find('[role=status]').text()).toContain('7')
   expect(view.find('[aria-busy=true]').exists()).toBe(true)
   await router.replace('/?sort=duration')
-  expect(trains()).toEqual(['G7', 'G6', 'G5'])
+  expect(trains()).toEqual(['G7'])
   await vi.runAllTimersAsync()
   expect(trains()).toEqual([...services].reverse())
   expect(view.find('[aria-busy=true]').exists()).toBe(false)
@@ -65,5 +65,6 @@ it('gives the date of a train that leaves on another day than the one searched',
   const { view } = await mountList(sampleJourneys().slice(0, 2).map((journey, index) => ({
     ...journey, legs: [sampleLeg({ departure_id: String(index), departs_at: departures[index] })],
   })))
+  await vi.runAllTimersAsync()
   expect(view.findAll('article').map((card) => card.text())).toEqual([expect.stringContaining('Departs Wed'), expect.not.stringContaining('Departs')])
 })

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // Journeys with their filters and order. `arriveBy` puts the latest arrival first. The `filters` slot takes further chips.
-import { computed, nextTick, ref, useId, useTemplateRef } from 'vue'
+import { computed, nextTick, onScopeDispose, ref, useId, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Journey } from '@/api/types'
+import { useStages } from '@/composables/useStages'
 import SegmentedChoice from '@/features/search/SegmentedChoice.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
@@ -23,6 +24,12 @@ const list = useTemplateRef<HTMLElement>('list')
 const filtersButton = useTemplateRef<{ $el: HTMLElement }>('filtersButton')
 const opened = ref<string>()
 const filtersShown = ref(false)
+// On a narrow screen the filters are behind their button, and are not rendered until it is pressed.
+const narrow = globalThis.matchMedia?.('(width < 64rem)')
+const hasFilters = ref(!narrow?.matches)
+const renderFilters = (): void => void (hasFilters.value = true)
+narrow?.addEventListener('change', renderFilters)
+onScopeDispose(() => narrow?.removeEventListener('change', renderFilters))
 
 const sorts = computed<[SortBy, ...SortBy[]]>(() => [arriveBy ? 'arrival' : 'departure', 'duration', 'price'])
 const sortOptions = computed(() => sorts.value.map((value) => ({ value, text: t(`journey.sorts.${value}`) })))
@@ -30,7 +37,9 @@ const { filter, sortBy } = useListOptions(() => sorts.value)
 
 const shown = computed(() => sorted(filtered(journeys, filter.value, party), sortBy.value, filter.value, party))
 const hasChanges = computed(() => shown.value.some(({ legs }) => legs.length > 1))
-const { limit, renderAll } = useRowLimit(() => journeys)
+const { limit: rowLimit, renderAll } = useRowLimit(() => journeys)
+const stage = useStages(1)
+const limit = computed(() => (stage.value ? rowLimit.value : 0))
 const rowsToCome = computed(() => Math.max(shown.value.length - limit.value, 0))
 
 function toggle(key: string): void {
@@ -65,7 +74,7 @@ defineExpose({ focusFirst })
       <span v-if="filterCount(filter)" class="min-w-5 rounded-full bg-rail text-xs leading-5 text-white">{{ filterCount(filter) }}</span>
     </UiButton>
     <div :id="filtersId" class="max-lg:card max-lg:col-span-full max-lg:row-start-2 max-lg:p-3 lg:row-span-2" :class="{ 'max-lg:hidden': !filtersShown }">
-      <JourneyFilters v-model="filter" :journeys="journeys"><slot name="filters" /></JourneyFilters>
+      <JourneyFilters v-if="hasFilters || filtersShown" v-model="filter" :journeys="journeys"><slot name="filters" /></JourneyFilters>
       <UiButton variant="primary" class="sticky bottom-2 w-full lg:hidden!" @click="closeFilters">
         {{ $t('journey.show', { count: shown.length }, shown.length) }}
       </UiButton>

@@ -1,11 +1,11 @@
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
 
-// What a slow phone renders in 50 ms.
-const rowsPerFrame = 3
+// What a slow phone renders in 50 ms. The first row takes that long by itself.
+const rowsPerFrame = 2
 
 const shownBefore = new WeakSet<readonly unknown[]>()
 
-// How many of `rows` to render: the first few, more after each frame, and Infinity from the last row on.
+// How many of `rows` to render: the first, more after each frame, and Infinity from the last row on.
 // An array that was shown before is rendered whole, since Back restores the scroll position at once.
 export function useRowLimit(rows: () => readonly unknown[]): { limit: Readonly<ShallowRef<number>>; renderAll: () => void } {
   const limit = shallowRef(0)
@@ -17,7 +17,7 @@ export function useRowLimit(rows: () => readonly unknown[]): { limit: Readonly<S
   }
 
   function renderMore(): void {
-    limit.value += rowsPerFrame
+    limit.value += limit.value ? rowsPerFrame : 1
     if (limit.value >= rows().length) renderAll()
     // The timer lets the frame paint first.
     else frame = requestAnimationFrame(() => (timer = setTimeout(renderMore)))
