@@ -187,6 +187,7 @@ actions:
   setLanguages: {en: "{change/changed} the passengers’ languages", zh: "修改旅客语言"}
   rewordText: {en: "{reword/reworded} the text {path.1} ({path.0})[ to “{request.text}”]", zh: "修改文案 {path.1}（{path.0}）[为“{request.text}”]"}
   resetText: {en: "{reset/reset} the text {path.1} ({path.0})", zh: "恢复文案 {path.1}（{path.0}）的原文"}
+  translateText: {en: "{change/changed} a translation ({path.0})", zh: "修改译文（{path.0}）"}
   putShopPage: {en: "{save/saved} the shop’s page “{path.0}”", zh: "保存网站页面“{path.0}”"}
   deleteShopPage: {en: "{delete/deleted} the shop’s page “{path.0}”", zh: "删除网站页面“{path.0}”"}
 

@@ -65,7 +65,7 @@ ledger ledger_of(journal::log& log) {
   auto const saved = image.to_vector();
   auto in = byte_reader{saved};
   auto loaded = book{};
-  loaded.load(in);
+  loaded.load(in, folded.width());
   return loaded.money_ledger();
 }
 

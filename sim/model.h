@@ -135,8 +135,8 @@ class model {
   // Tickets that count as not there: those that are replaced.
   struct overlooked {
     order_id order;
-    std::uint64_t tickets = 0;
-    bool has(order_id o, std::size_t i) const { return o == order && (tickets >> i & 1U) != 0; }
+    ticket_mask tickets{};
+    bool has(order_id o, std::size_t i) const { return o == order && tickets.has(i); }
   };
   std::optional<refusal_id> journeys_refusal(passenger_ref const&,
                                              std::vector<leg_request> const&,
@@ -186,7 +186,7 @@ class model {
   // model_serve.cc: and what becomes of those who bought it
   struct left_behind {
     order_id order;
-    std::uint64_t tickets = 0;
+    ticket_mask tickets{};
     ticket_set others{};  // of the same party, in other orders
 
     ticket_set party() const { return ticket_set_of({order, tickets}, others); }
@@ -248,7 +248,7 @@ class model {
 
   // model_change.cc
   struct gone_tickets {
-    std::uint64_t tickets = 0;
+    ticket_mask tickets{};
     std::int64_t amount = 0;
     bool changed = false;
   };
@@ -261,18 +261,18 @@ class model {
   // Tickets of one passenger that are changed together.
   struct changed_journey {
     passenger_ref who;
-    std::uint64_t tickets = 0;
+    ticket_mask tickets{};
     plain_ticket trip;
     minor_units price{};
     place_class_id place_class{};
     bool leaves_lap = false;
   };
   minor_units price_instead(changed_journey const&, held_ticket const& fresh, instant) const;
-  std::vector<changed_journey> journeys_of(order_view const&, std::uint64_t tickets, instant) const;
+  std::vector<changed_journey> journeys_of(order_view const&, ticket_mask tickets, instant) const;
   std::optional<refusal_id> people_refusal(change_tickets const&,
                                            std::vector<passenger_ref> const&,
-                                           std::uint64_t tickets) const;
-  bool is_seat_change(order_view const&, std::uint64_t tickets, leg_request const&, instant) const;
+                                           ticket_mask tickets) const;
+  bool is_seat_change(order_view const&, ticket_mask tickets, leg_request const&, instant) const;
   bool changes_only_seats(record const&, change_tickets const* asked) const;
   void begin_change(order_view&, exchange const&, instant);
   void lose(order_view&, gone_tickets const&);
@@ -340,8 +340,8 @@ class model {
   till cash_;
 };
 
-inline bool is_in(std::uint64_t mask, std::size_t i) {
-  return (mask >> i & 1U) != 0;
+inline bool is_in(ticket_mask mask, std::size_t i) {
+  return mask.has(i);
 }
 
 inline bool is_live(order_view const& o) {

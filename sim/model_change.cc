@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <bit>
 #include <set>
 #include <tuple>
 
@@ -122,7 +121,7 @@ std::optional<refusal_id> model::refusal_of(refund_tickets const& asked, instant
   }
   auto taken = order_tickets{o->order};
   for (auto const i : these) {
-    taken.tickets |= std::uint64_t{1} << i;
+    taken.tickets |= ticket_bit(i);
   }
   for (auto const i : these) {
     if (!asked.waived && !refund_fee(taken, i, now)) {
@@ -169,9 +168,9 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   if (auto const refused = refusal_of(asked.leg, now)) {
     return refused;
   }
-  auto mask = std::uint64_t{0};
+  auto mask = ticket_mask{};
   for (auto const i : these) {
-    mask |= std::uint64_t{1} << i;
+    mask |= ticket_bit(i);
   }
   auto const old = journeys_of(*o, mask, now);
   auto fresh = held_ticket{};
@@ -229,7 +228,7 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
 
 // In the order of their first tickets. Who sat on the lap of somebody who stays gets a place.
 std::vector<model::changed_journey> model::journeys_of(order_view const& o,
-                                                       std::uint64_t tickets,
+                                                       ticket_mask tickets,
                                                        instant now) const {
   auto out = std::vector<changed_journey>{};
   auto adults = std::size_t{0};
@@ -247,13 +246,13 @@ std::vector<model::changed_journey> model::journeys_of(order_view const& o,
                              .document = t.document,
                              .type = t.type,
                              .on_lap = t.place == ticket_place::lap},
-                     .tickets = std::uint64_t{1} << i,
+                     .tickets = ticket_bit(i),
                      .trip = trip,
                      .price = t.price,
                      .place_class = t.place_class});
       continue;
     }
-    known->tickets |= std::uint64_t{1} << i;
+    known->tickets |= ticket_bit(i);
     known->price += t.price;
     known->trip.price += trip.price;
     known->trip.marks |= trip.marks;
@@ -274,7 +273,7 @@ std::vector<model::changed_journey> model::journeys_of(order_view const& o,
 
 std::optional<refusal_id> model::people_refusal(change_tickets const& asked,
                                                 std::vector<passenger_ref> const& party,
-                                                std::uint64_t tickets) const {
+                                                ticket_mask tickets) const {
   auto const together = hold_seats{.order = asked.new_order,
                                    .account = asked.account,
                                    .legs = {asked.leg},
@@ -297,13 +296,13 @@ std::optional<refusal_id> model::people_refusal(change_tickets const& asked,
 
 // Everybody has one ticket for this very ride, and names another seat.
 bool model::is_seat_change(order_view const& o,
-                           std::uint64_t tickets,
+                           ticket_mask tickets,
                            leg_request const& leg,
                            instant now) const {
   return !leg.seats.empty() &&
          std::ranges::all_of(journeys_of(o, tickets, now), [&](changed_journey const& one) {
-           auto const& t = o.tickets[static_cast<std::size_t>(std::countr_zero(one.tickets))];
-           return std::has_single_bit(one.tickets) && !one.leaves_lap &&
+           auto const& t = o.tickets[one.tickets.front()];
+           return one.tickets.count() == 1 && !one.leaves_lap &&
                   t.place != ticket_place::none && t.departure == leg.departure &&
                   t.from == leg.from && t.to == leg.to && t.place_class == leg.place_class;
          });
@@ -346,7 +345,7 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) {
     demand(n < old->tickets.size() && !is_in(old->refunded | row.tickets, n),
            "a ticket changed twice");
     demand(!is_in(old->checked_in, n), "a ticket changed that somebody boarded with");
-    row.tickets |= std::uint64_t{1} << n;
+    row.tickets |= ticket_bit(n);
     row.credit += old->tickets[n].price;
   }
   demand_parts_go_together(*old, e.tickets);
@@ -368,7 +367,7 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) {
                                       : change_cost_of(was, is, at);
     if (changing_seats_ && fee_free_.contains({e.order, e.tickets[i]})) {
       owed_free_ = owed_free_.value_or(order_tickets{fresh.order});
-      owed_free_->tickets |= std::uint64_t{1} << i;
+      owed_free_->tickets |= ticket_bit(i);
     }
     demand(!cost.refused && after.marks == cost.marks, "changed against the rules");
     auto const day_ends = day_starts(day_of(was.departs) + 1);
@@ -422,11 +421,11 @@ void model::lose(order_view& o, gone_tickets const& gone) {
     }
   }
   o.refunded |= gone.tickets;
-  o.changed |= gone.changed ? gone.tickets : 0;
+  o.changed |= gone.changed ? gone.tickets : ticket_mask{};
   o.returned += minor_units{gone.amount};
   gone_[o.order].push_back(gone);
-  if (std::cmp_equal(std::popcount(o.refunded), o.tickets.size())) {
-    o.status = o.changed != 0 ? order_status::changed : order_status::refunded;
+  if (o.refunded.count() == o.tickets.size()) {
+    o.status = o.changed.any() ? order_status::changed : order_status::refunded;
   }
 }
 
@@ -454,7 +453,7 @@ void model::happen(tickets_refunded const& e, instant at) {
     demand(fee.has_value(), "refunded against the rules");
     fees += *fee;
     gone.amount += count(o.tickets[i].price) - *fee;
-    gone.tickets |= std::uint64_t{1} << i;
+    gone.tickets |= ticket_bit(i);
     if (rides()({e.order, i}).awaits_move) {
       lost_.emplace(e.order, o.tickets[i].departure);
     }
@@ -484,13 +483,13 @@ order_view model::view(recorded_result const& told) const {
   }
   out.status = told.status;
   out.refunded = told.refunded;
-  out.checked_in = 0;  // only who reads the order is told
-  out.changed = 0;
+  out.checked_in = {};  // only who reads the order is told
+  out.changed = {};
   if (auto const all = gone_.find(told.order); all != gone_.end()) {
     for (auto const& one : all->second) {
-      if ((one.tickets & ~told.refunded) == 0) {
+      if ((one.tickets & ~told.refunded).empty()) {
         returned += one.amount;
-        out.changed |= one.changed ? one.tickets : 0;
+        out.changed |= one.changed ? one.tickets : ticket_mask{};
       }
     }
   }

@@ -23,9 +23,9 @@ struct rider {
 // The account's valid tickets once the orders in `paid` are paid and its other unpaid ones end.
 std::vector<rider> riders_when(order_map const& orders,
                                order_view const& from,
-                               std::uint64_t removed,
+                               ticket_mask removed,
                                std::set<order_id> const& paid) {
-  auto gone = std::map<order_id, std::uint64_t>{{from.order, removed}};
+  auto gone = std::map<order_id, ticket_mask>{{from.order, removed}};
   for (auto const id : paid) {
     if (auto const& change = orders.at(id).replaces) {
       gone[change->order] |= change->tickets;
@@ -91,14 +91,14 @@ void judge(std::vector<rider> riders,
 
 std::vector<std::vector<rider>> every_outcome(order_map const& orders,
                                               order_view const& from,
-                                              std::uint64_t removed,
+                                              ticket_mask removed,
                                               departure_id there) {
   auto const unpaid = unpaid_on(orders, from.account, there);
   auto out = std::vector<std::vector<rider>>{};
   for (auto choice = std::uint64_t{0}; choice < std::uint64_t{1} << unpaid.size(); ++choice) {
     auto paid = std::set<order_id>{};
     for (auto n = std::size_t{0}; n < unpaid.size(); ++n) {
-      if (is_in(choice, n)) {
+      if ((choice >> n & 1U) != 0) {
         paid.insert(unpaid[n]);
       }
     }
@@ -115,9 +115,9 @@ namespace chepiao::sim {
 std::optional<refusal_id> model::children_refusal(order_view const& o,
                                                   std::set<std::size_t> const& tickets,
                                                   std::vector<held_ticket> const& instead) const {
-  auto removed = std::uint64_t{0};
+  auto removed = ticket_mask{};
   for (auto const i : tickets) {
-    removed |= std::uint64_t{1} << i;
+    removed |= ticket_bit(i);
   }
   for (auto const i : tickets) {
     auto const& adult = o.tickets[i];

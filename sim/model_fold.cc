@@ -126,7 +126,7 @@ std::size_t model::live_tickets() const {
   auto n = std::size_t{0};
   for (auto const& [id, o] : orders_) {
     if (is_live(o)) {
-      n += o.tickets.size() - static_cast<std::size_t>(std::popcount(o.refunded));
+      n += o.tickets.size() - o.refunded.count();
     }
   }
   return n;
@@ -192,7 +192,7 @@ minor_units model::price(passenger_type type, leg_request const& leg) const {
 
 void model::end(order_view& o, order_status status) {
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
-    if ((o.refunded >> i & 1U) == 0) {
+    if (!o.refunded.has(i)) {
       give(o.tickets[i]);
       count_students(o.tickets[i], -1);
     }
@@ -262,7 +262,7 @@ void model::happen(order_reserved const& e, instant at) {
     move_here(o, e, to, at);
     bought_[e.order] = bought(order(e.replaces->order));
     moved_[e.replaces->order] = e.order;
-    owed_free_ = order_tickets{e.order, (std::uint64_t{1} << e.tickets.size()) - 1};
+    owed_free_ = order_tickets{e.order, ticket_mask::first(e.tickets.size())};
   } else if (e.replaces) {
     begin_change(o, *e.replaces, at);
   } else {

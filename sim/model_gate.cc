@@ -20,7 +20,7 @@ std::optional<refusal_id> model::refusal_of(check_in const& asked, instant now) 
   if (asked.ticket >= o.tickets.size()) {
     return refusal_code::unknown_ticket;
   }
-  if ((o.refunded >> asked.ticket & 1U) != 0) {
+  if (o.refunded.has(asked.ticket)) {
     return refusal_code::already_refunded;
   }
   if (o.status != order_status::ticketed) {
@@ -31,13 +31,13 @@ std::optional<refusal_id> model::refusal_of(check_in const& asked, instant now) 
   auto changing = false;
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {  // of one journey all parts are used
     auto const& part = o.tickets[i];
-    if (part.leg != t.leg || part.document != t.document || (o.refunded >> i & 1U) != 0) {
+    if (part.leg != t.leg || part.document != t.document || o.refunded.has(i)) {
       continue;
     }
-    if ((o.checked_in >> i & 1U) != 0) {
+    if (o.checked_in.has(i)) {
       return refusal_code::already_checked_in;
     }
-    changing = changing || (next != nullptr && (next->replaces->tickets >> i & 1U) != 0);
+    changing = changing || (next != nullptr && next->replaces->tickets.has(i));
   }
   if (changing) {
     return refusal_code::change_pending;
@@ -64,7 +64,7 @@ void model::demand_whole_journey(check_in const& asked) const {
   auto const& t = o.tickets.at(asked.ticket);
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& part = o.tickets[i];
-    auto const used = ((o.checked_in | o.refunded) >> i & 1U) != 0;
+    auto const used = (o.checked_in | o.refunded).has(i);
     demand(part.leg != t.leg || part.document != t.document || used,
            "a second person can board with another part of a journey");
   }
@@ -73,12 +73,12 @@ void model::demand_whole_journey(check_in const& asked) const {
 void model::happen(ticket_checked_in const& e, instant at) {
   auto& o = order(e.order);
   demand(o.status == order_status::ticketed && e.ticket < o.tickets.size() &&
-             (o.refunded >> e.ticket & 1U) == 0,
+             !o.refunded.has(e.ticket),
          "somebody boarded without a ticket");
   demand(o.tickets[e.ticket].departure == e.departure && e.seen_at <= at,
          "somebody boarded elsewhere, or later");
-  auto const bit = std::uint64_t{1} << e.ticket;
-  demand((o.checked_in & bit) == 0, "two boarded with one ticket");
+  auto const bit = ticket_bit(e.ticket);
+  demand((o.checked_in & bit).empty(), "two boarded with one ticket");
   o.checked_in |= bit;
 }
 

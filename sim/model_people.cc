@@ -11,7 +11,7 @@ namespace {
 
 bool is_there(order_view const& o, std::size_t i) {
   auto const alive = o.status == order_status::reserved || o.status == order_status::ticketed;
-  return alive && (o.refunded >> i & 1U) == 0;
+  return alive && !o.refunded.has(i);
 }
 
 bool is_adult(passenger_type type) {

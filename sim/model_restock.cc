@@ -53,7 +53,7 @@ std::vector<model::riders> model::riders_of(departure_id id) const {
     for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
       auto const& t = o.tickets[i];
       auto const rides = t.place == ticket_place::seat || t.place == ticket_place::standing;
-      if ((o.refunded >> i & 1U) == 0 && t.departure == id && rides) {
+      if (!o.refunded.has(i) && t.departure == id && rides) {
         auto& party = parties[{t.leg, t.from, t.place_class, t.place}];
         party.order = order;
         party.tickets.push_back(i);

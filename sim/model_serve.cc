@@ -12,8 +12,8 @@ namespace chepiao::sim {
 namespace {
 
 // No child travels on without the last grown-up of its leg.
-std::uint64_t children_left(order_view const& o, std::uint64_t behind) {
-  auto left = std::uint64_t{0};
+ticket_mask children_left(order_view const& o, ticket_mask behind) {
+  auto left = ticket_mask{};
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     if (o.tickets[i].type != passenger_type::child || is_in(o.refunded | behind, i)) {
       continue;
@@ -26,7 +26,7 @@ std::uint64_t children_left(order_view const& o, std::uint64_t behind) {
         ++(is_in(behind, j) ? go : stay);
       }
     }
-    left |= std::uint64_t{stay == 0 && go > 0 ? 1U : 0U} << i;
+    if (stay == 0 && go > 0) left.add(i);
   }
   return left;
 }
@@ -56,7 +56,7 @@ std::optional<model::left_behind> model::next_left_behind() const {
   auto first_rank = std::pair<bool, instant>{};
   auto all = ticket_set{};
   for (auto const& [id, o] : orders_) {
-    auto mask = std::uint64_t{0};
+    auto mask = ticket_mask{};
     for (auto i = std::size_t{0}; is_live(o) && i < o.tickets.size(); ++i) {
       auto const& t = o.tickets[i];
       auto const kept = is_run(departure, t.from, t.to) && t.place != ticket_place::none;
@@ -65,13 +65,13 @@ std::optional<model::left_behind> model::next_left_behind() const {
       }
       for (auto j = std::size_t{0}; j < o.tickets.size(); ++j) {  // the parts go together
         auto const linked = o.tickets[j].leg == t.leg && o.tickets[j].document == t.document;
-        mask |= std::uint64_t{linked ? 1U : 0U} << j;
+        if (linked) mask.add(j);
       }
     }
     mask |= children_left(o, mask);
-    add_to(all, order_tickets{id, o.status == order_status::ticketed ? mask : 0});
+    add_to(all, order_tickets{id, o.status == order_status::ticketed ? mask : ticket_mask{}});
     auto const rank = std::pair{!has_checked_in(o, departure), o.created_at};
-    if (mask != 0 && (!first || rank < first_rank)) {  // of one moment: by number
+    if (mask.any() && (!first || rank < first_rank)) {  // of one moment: by number
       first = left_behind{.order = id, .tickets = mask};
       first_rank = rank;
     }
@@ -202,9 +202,9 @@ void model::move_here(order_view& fresh,
     ++at;
   }
   demand(at == e.tickets.end(), "more were moved than had a ticket");
-  auto given = std::uint64_t{0};
+  auto given = ticket_mask{};
   for (auto const i : e.replaces->tickets) {
-    given |= std::uint64_t{1} << i;
+    given |= ticket_bit(i);
   }
   demand(given == next.tickets && e.replaces->others == next.others,
          "other tickets were given for it");
@@ -221,9 +221,9 @@ void model::demand_given_back(tickets_refunded const& e, instant now) {
   owed_refunds_ = next.others;
   demand(e.order == next.order, "order {} was refunded before order {}", e.order, next.order);
   demand(change_of(e.order) == nullptr, "order {} was refunded, and its change goes on", e.order);
-  auto given = std::uint64_t{0};
+  auto given = ticket_mask{};
   for (auto const i : e.tickets) {
-    given |= std::uint64_t{1} << i;
+    given |= ticket_bit(i);
   }
   demand(given == next.tickets, "other tickets of order {} were refunded than are not run",
          e.order);

@@ -137,7 +137,7 @@ bool model::travels_then(document_hash who, waiting_wish const& w) const {
       auto const there = leg_request{t.departure, t.from, t.to, t.place_class, {}};
       auto const minds =
           t.departure == w.departure || limits_.waitlist.on_conflict == conflict_rule::keep_waiting;
-      if (t.document == who && (o.refunded >> i & 1U) == 0 && minds && overlap(there, wanted)) {
+      if (t.document == who && !o.refunded.has(i) && minds && overlap(there, wanted)) {
         return true;
       }
     }

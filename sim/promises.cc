@@ -73,7 +73,7 @@ void promises::told(order_view const& now, seat_grid const& grid) {
   }
   demand(same_facts(at->second, now, grid), "order {} was told differently", now.order);
   // A replay tells of an earlier moment.
-  if (may_follow(at->second, now) && (at->second.refunded & ~now.refunded) == 0) {
+  if (may_follow(at->second, now) && (at->second.refunded & ~now.refunded).empty()) {
     at->second = now;
   }
 }
@@ -87,7 +87,7 @@ void promises::demand_kept(engine const& e, model const& durable) const {
     demand(now.has_value(), "order {} was acknowledged and is gone", id);
     demand(same_facts(told, *now, durable.grid()), "order {} is not the one that was acknowledged",
            id);
-    demand(may_follow(told, *now) && (told.refunded & ~now->refunded) == 0,
+    demand(may_follow(told, *now) && (told.refunded & ~now->refunded).empty(),
            "order {} fell back behind what was acknowledged", id);
   }
 }

@@ -46,20 +46,20 @@ void fill_ride(trip_leg& leg, trip_register::ride_source const& ride_of) {
 std::vector<trip_leg> legs_held_by(document_hash passenger,
                                    order_id order,
                                    std::span<held_ticket const> tickets) {
-  auto masks = std::map<std::uint8_t, std::uint64_t>{};
+  auto masks = std::map<std::uint8_t, ticket_mask>{};
   auto adults = masks;
   for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
     if (tickets[i].type != passenger_type::child) {
-      adults[tickets[i].leg] |= std::uint64_t{1} << i;
+      adults[tickets[i].leg] |= ticket_bit(i);
     }
     if (tickets[i].document == passenger) {
-      masks[tickets[i].leg] |= std::uint64_t{1} << i;
+      masks[tickets[i].leg] |= ticket_bit(i);
     }
   }
   auto out = std::vector<trip_leg>{};
   for (auto const& [number, mask] : masks) {
     out.emplace_back().held = {order, mask};
-    out.back().escorts = (adults[number] & mask) == 0 ? adults[number] : 0;
+    out.back().escorts = (adults[number] & mask).empty() ? adults[number] : ticket_mask{};
   }
   return out;
 }
@@ -332,7 +332,7 @@ void trip_register::refund(order_id booking,
   auto const refunded = ticket_set{{e.order, ticket_mask(e.tickets)}};
   auto& unseated = unseated_[e.order];
   for (auto const i : e.tickets) {
-    unseated |= ride_of({e.order, i}).is_unseated ? std::uint64_t{1} << i : 0;
+    unseated |= ride_of({e.order, i}).is_unseated ? ticket_bit(i) : ticket_mask{};
   }
   for (auto& trip : trips_.at(booking)) {
     for (auto& leg : trip.legs) {
@@ -343,8 +343,8 @@ void trip_register::refund(order_id booking,
       }
       // Orders do not say why a child's ticket was refunded, so it counts as lost with an adult's
       // seat even if the buyer gave it back.
-      leg.is_lost = leg.is_lost ||
-                    (leg.is_refunded && leg.held.order == e.order && (leg.escorts & unseated) != 0);
+      leg.is_lost = leg.is_lost || (leg.is_refunded && leg.held.order == e.order &&
+                                    (leg.escorts & unseated).any());
     }
   }
 }

@@ -40,10 +40,10 @@ struct trip_leg : ride {
   std::size_t journey = 0;
   bool is_lost = false;
   bool is_refunded = false;
-  std::uint64_t escorts = 0;  // of a child: the adults' tickets for this leg of the order
+  ticket_mask escorts{};  // of a child: the adults' tickets for this leg of the order
 
   bool is_among(ticket_set const& set) const {
-    return (mask_in(set, held.order) & held.tickets) != 0;
+    return (mask_in(set, held.order) & held.tickets).any();
   }
 };
 
@@ -108,8 +108,8 @@ class trip_register {
   booking_trips of(order_id booking, ride_source const&) const;
 
  private:
-  std::map<order_id, booking_trips> trips_;     // their rides are filled in when they are read
-  std::map<order_id, std::uint64_t> unseated_;  // and refunded
+  std::map<order_id, booking_trips> trips_;   // their rides are filled in when they are read
+  std::map<order_id, ticket_mask> unseated_;  // and refunded
 };
 
 }  // namespace chepiao::sim

@@ -272,7 +272,7 @@ void witness::told(attempt const& a, result<reply> const& answer) {
     demand_durable(a.rests_on);
     return;
   }
-  note(0x100U + std::to_underlying(answer->order.status) + answer->order.refunded,
+  note(0x100U + std::to_underlying(answer->order.status) + answer->order.refunded.words[0],
        answer->replayed ? "told again" : told_name(a.asked.body));
   demand(!a.expected.refused, "allowed what the model refuses as {}",
          a.expected.refused ? name_of(*a.expected.refused) : "");

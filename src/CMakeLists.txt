@@ -101,7 +101,7 @@ chepiao_library(identity/abuse
   EXTERNAL PkgConfig::pangocairo)
 chepiao_library(identity/accounts
   PUBLIC notify/outbox platform/crypto platform/text sales/event
-  PRIVATE sales/offer
+  PRIVATE platform/ip sales/offer
   EXTERNAL PkgConfig::argon2 PkgConfig::icu contract phonenumber zxcvbn)
 chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
@@ -297,7 +297,7 @@ chepiao_library(server/settings
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/connections
   PUBLIC back_office/records server/offsite server/settings
-  PRIVATE back_office/shop server/endpoint server/health server/storage
+  PRIVATE back_office/shop notify/push server/endpoint server/health server/storage
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/jobs
   PUBLIC server/settings

@@ -31,6 +31,7 @@ set(extended_suites
   "cluster/fitness                  drill/cluster platform/cluster"
   "cluster/takeover                 drill/cluster cluster/leadership"
   "stripe-mock                      retail/payment"
+  "web/wechat-jsapi                 retail/payment server/api"
   "web/wechat-pay                   retail/payment server/api"
 
   # Stories.
@@ -84,9 +85,11 @@ set(extended_suites
   "shop/guest                       drill/guest-checkout shop/checkout"
   "shop/languages                   drill/languages"
   "shop/missed-connection           server/api"
+  "shop/phones                      drill/phones"
   "shop/products                    drill/products"
   "shop/promo                       drill/promo-codes"
   "shop/return-trip                 drill/lowest-fares"
+  "shop/translations                drill/translations shop/family"
   "shop/trips                       drill/trips"
   "shop/watch-job                   drill/watch-jobs drill/newcomer"
   "shop/watch-party                 retail/watch server/api"

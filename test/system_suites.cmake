@@ -61,7 +61,7 @@ chepiao_suite(cluster/late-refunds PROGRAMS chepiao SECONDS 20 COMMAND node test
 chepiao_suite(cluster/leadership PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/leadership.mjs)
 chepiao_suite(cluster/takeover PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/takeover.mjs)
 
-foreach(drill IN ITEMS agency-alerts agency-disruptions agency-tasks agency-terminals billing-accounts counter durable-requests guest-checkout products reports resellers watch-jobs)
+foreach(drill IN ITEMS agency-alerts agency-disruptions agency-tasks agency-terminals billing-accounts counter durable-requests guest-checkout phones products reports resellers watch-jobs)
   chepiao_suite(postgres/drill-${drill} PROGRAMS chepiao SECONDS 20
                 COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
 endforeach()
@@ -109,6 +109,7 @@ foreach(application IN ITEMS console agency shop watch)
 endforeach()
 set_tests_properties(agency-console/pages console/pages PROPERTIES COST 200)
 chepiao_suite(web/wechat-pay PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-pay.mjs)
+chepiao_suite(web/wechat-jsapi PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-jsapi.mjs)
 chepiao_suite(web/components INPUTS web locales SECONDS 150
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)

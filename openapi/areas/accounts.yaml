@@ -35,6 +35,44 @@ operations:
       201: {description: A token., schema: Session}
     errors: [BadRequest, WrongCredentials, ChallengeRequired, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
+  sendSmsCode:
+    route: POST /api/v1/sms-codes
+    summary: Text a code to a phone
+    description: Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries, and replaces earlier ones. An account
+      with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`),
+      by country (`phone_not_reachable`) and by day (`sms_unavailable`).
+    access: public
+    priority: hold
+    rateLimit: sign_in
+    askedAgain: another
+    body: SmsCodeRequest
+    responses:
+      202: {description: The message is queued. The response is the same whether or not the number has an account., schema: SentSmsCode}
+    errors: [BadRequest, ChallengeRequired, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
+  signInByPhone:
+    route: POST /api/v1/phone-sign-ins
+    summary: Sign in with a texted code
+    description: A number's first sign-in creates its account. Staff cannot sign in this way.
+    access: public
+    priority: hold
+    rateLimit: sign_in
+    askedAgain: another
+    body: PhoneSignIn
+    responses:
+      201: {description: A renewable session., schema: ProviderSession}
+    errors: [BadRequest, WrongCredentials, ChallengeRequired, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
+  changeSignInPhone:
+    route: PUT /api/v1/me/sign-in-phone
+    summary: Change the number that I sign in with
+    access: person
+    permission: {zh: 更换登录手机号, en: Change own sign-in number, roles: [customer]}
+    body: SignInPhoneChange
+    responses:
+      204: {description: Changed. All other sessions have ended.}
+    errors: [BadRequest, Unauthenticated, Forbidden, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
   refreshSession:
     route: POST /api/v1/sessions/refresh
     summary: Refresh a session
@@ -415,6 +453,41 @@ schemas:
       account_id: {type: string, description: Opaque., pattern: "^[0-9a-f]{16}$"}
       username: {type: string, description: As asked.}
 
+  SmsCodeRequest:
+    type: object
+    required: [phone]
+    additionalProperties: false
+    properties:
+      phone: {type: string, maxLength: 32, x-max-bytes: 128, description: "Without a country code, a number of the operator's country."}
+      language: {type: string, enum: [zh, en, de, fr, es], description: Of the message; the operator's default if absent.}
+
+  SentSmsCode:
+    type: object
+    required: [phone, expires_at, resend_seconds]
+    properties:
+      phone: {type: string, description: E.164.}
+      expires_at: {type: string, format: date-time}
+      resend_seconds: {type: integer, description: The least time until this number gets another code.}
+
+  PhoneSignIn:
+    type: object
+    required: [phone, sms_code]
+    additionalProperties: false
+    properties:
+      phone: {type: string, maxLength: 32, x-max-bytes: 128}
+      sms_code: {type: string, maxLength: 16, x-max-bytes: 16}
+      code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
+      language: {type: string, enum: [zh, en, de, fr, es], description: Of a new account's messages.}
+
+  SignInPhoneChange:
+    type: object
+    required: [phone, sms_code, password]
+    additionalProperties: false
+    properties:
+      phone: {type: string, maxLength: 32, x-max-bytes: 128, description: The new number.}
+      sms_code: {type: string, maxLength: 16, x-max-bytes: 16, description: Sent to the new number.}
+      password: {type: string, maxLength: 128, x-max-bytes: 1024, description: Or a code sent to the present number.}
+
   NewSession:
     type: object
     required: [username, password]
@@ -471,6 +544,7 @@ schemas:
       second_factor: {type: boolean, description: Signing in asks for a code.}
       common_password: {type: boolean, description: "The password is easy to guess. It keeps working, but staff should change it."}
       created_at: {type: string, format: date-time, description: When it was opened.}
+      sign_in_phone: {type: string, description: "The number that signs in by code, in E.164 form. It gets the messages unless an email address is verified."}
 
   MeChange:
     type: object

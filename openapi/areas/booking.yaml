@@ -6,7 +6,7 @@ operations:
     route: POST /api/v1/guest-sessions
     tag: account
     summary: Start a guest checkout
-    description: Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders,
+    description: Creates a guest for an email address or a phone number, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders,
       and for the operations below `/orders/{id}` and `/bookings/{reference}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and
       sends no email.
     access: public
@@ -16,7 +16,7 @@ operations:
     body: NewGuest
     responses:
       201: {description: "The guest's token. Keep it for retries: idempotency keys belong to one guest.", schema: GuestSession}
-    errors: [BadRequest, Forbidden, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, Forbidden, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   listGuestOrders:
     route: POST /api/v1/guest-orders
@@ -50,10 +50,26 @@ operations:
       204: {description: Accepted. The response is the same whether or not there is such an order.}
     errors: [BadRequest, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
+  openGuestBookingByPhone:
+    route: POST /api/v1/guest-phone-links
+    tag: account
+    summary: Get a guest's booking link with a texted code
+    description: For a paid booking of a guest or a counter buyer who gave a phone number and no email address.
+    access: public
+    priority: hold
+    rateLimit: sign_in
+    scoresRisk: false
+    pool: printers
+    askedAgain: another
+    body: GuestPhoneProof
+    responses:
+      201: {description: The token of the booking's link., schema: GuestToken}
+    errors: [BadRequest, NotFound, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+
   correctGuestEmail:
     route: PUT /api/v1/guest-email
     tag: account
-    summary: Correct a guest's email address
+    summary: Correct a guest's email address or phone number
     description: Needs the token of the checkout; a link or an account gets `checkout_token_required`. Confirmations are sent again to the new
       address, and links that went to the old one stop working. A guest may do this three times, then once every four hours.
     access: guest
@@ -65,7 +81,7 @@ operations:
     body: GuestEmail
     responses:
       204: {description: The address is stored.}
-    errors: [BadRequest, Unauthenticated, Forbidden, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   createOrder:
     route: POST /api/v1/orders
@@ -341,18 +357,20 @@ schemas:
 
   NewGuest:
     type: object
-    required: [email]
+    required: []
     additionalProperties: false
     properties:
-      email: {type: string, x-unchecked: [required, type], maxLength: 254}
+      email: {type: string, x-unchecked: [type], maxLength: 254, description: Required without `phone`.}
+      phone: {type: string, maxLength: 32, x-max-bytes: 128, description: "A mobile number in place of `email`, where `sends_sms` is on."}
       language: {type: string, enum: [zh, en, de, fr, es], description: Of the emails; the operator's default if absent.}
 
   GuestEmail:
     type: object
-    required: [email]
+    required: []
     additionalProperties: false
     properties:
-      email: {type: string, x-unchecked: [required, type], maxLength: 254}
+      email: {type: string, x-unchecked: [type], maxLength: 254, description: Required without `phone`.}
+      phone: {type: string, maxLength: 32, x-max-bytes: 128, description: "A mobile number in place of `email`, where `sends_sms` is on."}
 
   GuestSession:
     type: object
@@ -376,6 +394,16 @@ schemas:
       expires_at: {type: string, format: date-time, description: Of the token.}
       orders: {type: array, items: {$ref: Order}}
       email: {type: string, description: Where emails go. Only for the token of the checkout.}
+      phone: {type: string, description: "In place of `email`, where text messages go."}
+
+  GuestPhoneProof:
+    type: object
+    required: [reference, phone, sms_code]
+    additionalProperties: false
+    properties:
+      reference: {type: string, maxLength: 64, x-max-bytes: 128, description: As for a lost link.}
+      phone: {type: string, maxLength: 32, x-max-bytes: 128}
+      sms_code: {type: string, maxLength: 16, x-max-bytes: 16, description: From `POST /api/v1/sms-codes`.}
 
   LostGuestLink:
     type: object

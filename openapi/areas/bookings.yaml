@@ -256,6 +256,7 @@ schemas:
         items: {$ref: TicketActions}
         description: For each paid ticket that has not been refunded or changed. Not in a list of bookings.
       guest_email: {type: string, description: "Where its emails go now. Only for a guest who reads their own booking."}
+      guest_phone: {type: string, description: "In place of `guest_email`, where its text messages go."}
 
   TicketActions:
     type: object

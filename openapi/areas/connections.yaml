@@ -108,7 +108,7 @@ schemas:
         type: object
         description: Texts by field name. A field that is left out keeps its value, and an empty text clears it.
         additionalProperties: {type: string, minLength: 0, maxLength: 16384}
-      send_to: {type: string, maxLength: 254, description: "For `mail`: the test also sends an email to this address."}
+      send_to: {type: string, maxLength: 254, description: "For `mail`: the test also sends an email to this address. For `sms`: the number of the test message."}
 
   Connections:
     type: object
@@ -132,7 +132,7 @@ schemas:
     required: [name, active, stored, fields, warnings]
     additionalProperties: false
     properties:
-      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups, offsite, heartbeat]}
+      name: {type: string, enum: [site, mail, stripe, alipay, wechat_pay, sandbox, sign_on, backups, offsite, heartbeat, sms]}
       active: {type: boolean, description: It is in use.}
       stored: {type: boolean, description: It was saved in the console.}
       fields: {type: array, items: {$ref: ConnectionField}}

@@ -30,7 +30,7 @@ operations:
         in: path
         required: true
         description: Which ticket, from 1.
-        schema: {type: integer, minimum: 1, maximum: 64}
+        schema: {type: integer, minimum: 1, maximum: 252}
     responses:
       200:
         description: "What a gate reads, see docs/reference/barcode-format.md: ticket, journey and seat, nothing about the person."
@@ -51,7 +51,7 @@ operations:
         in: path
         required: true
         description: Which ticket, from 1.
-        schema: {type: integer, minimum: 1, maximum: 64}
+        schema: {type: integer, minimum: 1, maximum: 252}
       - name: format
         in: query
         required: false

@@ -261,7 +261,7 @@ schemas:
     type: object
     required: [sending, waiting, letters, next_cursor]
     properties:
-      sending: {type: boolean, description: Whether a mail server is configured.}
+      sending: {type: boolean, description: Whether a mail server or an SMS provider is configured.}
       waiting: {type: integer, description: The number of emails waiting to be sent.}
       letters: {type: array, description: Newest first., items: {$ref: Letter}}
       next_cursor: {type: [integer, "null"], description: "For the next page; null: there is none."}
@@ -292,6 +292,7 @@ schemas:
             watch_stopped,
             watch_disrupted,
             monthly_invoice,
+            sms_code,
             schedule_changed,
             train_delayed,
             platform_changed,
@@ -362,7 +363,7 @@ schemas:
     required: [service, operation, reason, message, count, first_at, last_at]
     additionalProperties: false
     properties:
-      service: {type: string, enum: [alipay, wechat_pay, stripe, sign_on, gtfs_realtime, mail, timetable_feed]}
+      service: {type: string, enum: [alipay, wechat_pay, stripe, sign_on, gtfs_realtime, mail, timetable_feed, sms]}
       operation: {type: string, description: "The kind of call, such as `payment`, `refund` or `token`."}
       reason:
         type: string

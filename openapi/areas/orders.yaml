@@ -130,6 +130,22 @@ operations:
       200: {description: As it stands., schema: Payment}
     errors: [Unauthenticated, NotFound, Unavailable]
 
+  openWeChatSheet:
+    route: POST /api/v1/payments/{id}/wechat-sheet
+    summary: Get the parameters for paying inside WeChat
+    description: "For a payment begun with the device `wechat`. The code works once, but the sheet can be opened again until `payable_until`.
+      Only `GET /payments/{id}` says whether the buyer has paid."
+    access: guest
+    permission: {zh: 在微信内支付, en: Pay inside WeChat, roles: [customer]}
+    priority: money
+    askedAgain: same
+    parameters:
+      - {name: id, in: path, required: true, description: A payment_id of the caller., schema: {type: string}}
+    body: WeChatAuthorization
+    responses:
+      200: {description: The signed parameters., schema: WeChatSheet}
+    errors: [BadRequest, Unauthenticated, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, ProviderFailed, Unavailable]
+
   getBalance:
     route: GET /api/v1/balance
     summary: Get my balance
@@ -319,10 +335,32 @@ schemas:
       method: {$ref: PaymentMethod, x-unchecked: [enum], x-max-bytes: 64}
       device:
         type: string
-        enum: [computer, phone]
+        enum: [computer, phone, wechat]
         default: computer
-        description: Where the buyer goes on; providers have a code for one and a page for the other.
+        description: "Where the buyer goes on; providers have a code for a computer and a page for a phone. `wechat` is WeChat's built-in browser,
+          and needs `wechat_pay` and the setting `wechat_jsapi`. Its page returns to the order's with `payment`, `code` and `state` in the
+          query, for `openWeChatSheet`."
     additionalProperties: false
+
+  WeChatAuthorization:
+    type: object
+    required: [code, state]
+    properties:
+      code: {type: string, minLength: 1, maxLength: 256}
+      state: {type: string, minLength: 1, maxLength: 128}
+    additionalProperties: false
+
+  WeChatSheet:
+    type: object
+    description: The parameters of `getBrandWCPayRequest`, which takes their names in camel case.
+    required: [app_id, time_stamp, nonce_str, package, sign_type, pay_sign]
+    properties:
+      app_id: {type: string}
+      time_stamp: {type: string}
+      nonce_str: {type: string}
+      package: {type: string}
+      sign_type: {type: string}
+      pay_sign: {type: string}
 
   NewRefund:
     type: object
@@ -331,7 +369,7 @@ schemas:
       ticket_ids:
         type: array
         items: {type: string, x-empty: allowed}
-        maxItems: 64
+        maxItems: 252
         description: "Tickets of this order; left out or empty: all that are left."
       quote:
         type: string
@@ -348,7 +386,7 @@ schemas:
       ticket_ids:
         type: array
         items: {type: string, x-empty: allowed}
-        maxItems: 64
+        maxItems: 252
         description: "Tickets of one leg of this order; left out or empty: all that are left."
       departure_id: {type: string, x-max-bytes: 64, description: From a search., examples: [1042-20261122]}
       from: {type: string, x-max-bytes: 256, description: "Station code (a name is understood, too)."}

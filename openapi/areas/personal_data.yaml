@@ -68,7 +68,7 @@ operations:
     body: NewPhone
     responses:
       200: {description: The number in E.164 form., schema: Phone}
-    errors: [BadRequest, Unauthenticated, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   erasePhone:
     route: DELETE /api/v1/me/phone
@@ -78,7 +78,7 @@ operations:
     parameters: []
     responses:
       200: {description: Deleted., schema: Phone}
-    errors: [Unauthenticated, Unavailable]
+    errors: [Unauthenticated, Conflict, Unavailable]
 
   getHoldings:
     route: GET /api/v1/me/holdings

@@ -349,7 +349,7 @@ schemas:
       tickets:
         type: array
         minItems: 1
-        maxItems: 64
+        maxItems: 252
         items:
           type: object
           required: [ticket_id, extras]

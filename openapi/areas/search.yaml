@@ -337,7 +337,7 @@ operations:
       - name: prices
         in: query
         required: false
-        description: Up to 64 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets.
+        description: Up to 252 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets.
         schema: {type: string}
       - name: non_refundable
         in: query
@@ -926,6 +926,7 @@ schemas:
         type: object
         description: "By payment method, in minor units. If less is due, the buyer pays this, and the excess is refunded at once."
         additionalProperties: {type: integer, format: int64}
+      wechat_jsapi: {type: boolean, description: "Buyers can pay inside WeChat, with the device `wechat`."}
       place_classes: {type: array, items: {$ref: PlaceClass}}
       has_trains: {type: boolean, description: "False while the timetable has no trains, so nothing is on sale."}
       modes: {type: array, items: {$ref: TransportMode}, description: "The modes that the timetable uses, the most frequent first."}
@@ -941,6 +942,7 @@ schemas:
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
       country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it.", examples: [CN]}
+      sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
       replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}

@@ -45,7 +45,9 @@ operations:
     access: public
     priority: browse
     cache: by_handler
-    parameters: [ShopPageSlug]
+    parameters:
+      - ShopPageSlug
+      - {name: lang, in: query, required: false, description: "The language of `translation`.", schema: {type: string, enum: [zh, en, de, fr, es]}}
     responses:
       200: {description: "OK, with an ETag.", schema: ShopPage}
       304: {description: Not changed since the ETag in If-None-Match.}
@@ -267,6 +269,7 @@ schemas:
       text: {$ref: ShopText}
       updated_at: {type: string, format: date-time}
       etag: {type: string, description: For If-Match.}
+      translation: {type: string, description: "The operator's translation of `text` into `lang`, if there is one."}
 
   TermsVersion:
     type: object

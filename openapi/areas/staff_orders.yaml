@@ -324,9 +324,10 @@ schemas:
   EmailCorrection:
     type: object
     additionalProperties: false
-    required: [email]
+    required: []
     properties:
-      email: {type: string}
+      email: {type: string, x-unchecked: [type], description: Required without `phone`.}
+      phone: {type: string, maxLength: 32, x-max-bytes: 128, description: "A mobile number in place of `email`, where SMS is set up."}
 
   CorrectedEmail:
     type: object
@@ -403,7 +404,7 @@ schemas:
       ticket_ids:
         type: array
         items: {type: string, x-empty: allowed}
-        maxItems: 64
+        maxItems: 252
         description: "Tickets of this order; left out or empty: all that are left."
       amount:
         type: integer

@@ -6,8 +6,8 @@ operations:
   getTexts:
     route: GET /api/v1/texts/{language}
     tag: shop
-    summary: Get the texts that the operator has reworded
-    description: Those of the parts `shop`, `names` and `errors`, which a shop shows.
+    summary: Get the texts that the operator has reworded or translated
+    description: Rewordings are those of the parts `shop`, `names` and `errors`, which a shop shows.
     access: public
     pool: none
     priority: browse
@@ -67,6 +67,34 @@ operations:
       204: {description: The original is in force.}
     errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
 
+  listTranslations:
+    route: GET /api/v1/admin/translations/{language}
+    summary: List the operator's own texts with their translations
+    permission: {zh: 查看译文, en: View the translations, roles: []}
+    priority: money
+    parameters:
+      - *language
+      - {name: q, in: query, required: false, description: "Part of the text or its translation, in any case.", schema: {type: string}}
+      - {name: missing, in: query, required: false, description: Only those that lack a translation., schema: {type: boolean}}
+      - {name: limit, in: query, required: false, schema: {type: integer, minimum: 1, maximum: 1000, default: 25}}
+    responses:
+      200: {description: "The first that match, with stations last.", schema: OperatorTexts}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  translateText:
+    route: PUT /api/v1/admin/translations/{language}
+    summary: Set or delete the translation of one of the operator's texts
+    description: It takes effect at once, also for tickets that are sold. A language has at most 10,000 translations and 16 MB.
+    permission: {zh: 修改译文, en: Translate a text, roles: []}
+    priority: money
+    audit: without_bodies
+    bodyLimit: 1048576
+    parameters: [*language]
+    body: TextTranslation
+    responses:
+      204: {description: It is in force.}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
 schemas:
   OfferedLanguages:
     type: object
@@ -84,6 +112,38 @@ schemas:
     required: [texts]
     properties:
       texts: {type: object, description: By key., additionalProperties: {type: string}}
+      translations:
+        type: object
+        description: Of the operator's own texts but long pages, by their `source` (see `TextTranslation`). Absent if there are none.
+        additionalProperties: {type: string}
+
+  TextTranslation:
+    type: object
+    required: [source, text]
+    properties:
+      source: {type: string, description: "The English text, such as a `name_en`, or else the only one.", examples: [Nuremberg]}
+      text: {type: string, description: "One line of at most 1,000 bytes, or a page's Markdown of at most 100,000. Empty deletes it.", minLength: 0, examples: [Nürnberg]}
+
+  OperatorText:
+    type: object
+    required: [kind, source, untranslated, missing]
+    properties:
+      kind:
+        type: string
+        description: "`unused`: a translation whose source has since been changed or deleted. Sold tickets may still show it."
+        enum: [name, sign_in, product, description, passenger_type, proof, class, page_title, page, city, station, directions, unused]
+      source: {type: string}
+      untranslated: {type: string, description: What a reader of the language sees without a translation.}
+      text: {type: string, description: The translation. Absent if there is none.}
+      missing: {type: boolean, description: "There is none, and `untranslated` is in another language."}
+
+  OperatorTexts:
+    type: object
+    required: [texts, total, missing]
+    properties:
+      texts: {type: array, items: {$ref: OperatorText}}
+      total: {type: integer, description: Of those that match.}
+      missing: {type: object, description: "How many translations each offered language lacks.", additionalProperties: {type: integer}}
 
   PassengerText:
     type: object

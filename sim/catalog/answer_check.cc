@@ -39,7 +39,7 @@ bool has_room_for(model const& expected, hold_seats const& asked, instant now) {
 
 bool is_refundable(sales_state const& sales, refund_tickets const& asked, instant now) {
   auto const is_changing = std::ranges::any_of(sales.orders, [&](auto const& entry) {
-    return entry.second.replaces && mask_in(entry.second.replaces->parts(), asked.order) != 0;
+    return entry.second.replaces && mask_in(entry.second.replaces->parts(), asked.order).any();
   });
   auto const& tickets = sales.orders.at(asked.order).tickets;
   // A change can leave a child in another order than its adult.

@@ -48,7 +48,7 @@ const agencySynonyms = [
 
 // Words that Chinese texts may contain, besides abbreviations and codes in capitals such as PDF or G1.
 const allowedNames = new Set(
-  `chepiao Office Stripe Python PostgreSQL Markdown Excel Cron Unix Webhook WebP MiB KiB zip base64 curl
+  `chepiao Office Stripe Twilio Python PostgreSQL Markdown Excel Cron Unix Webhook WebP MiB KiB zip base64 curl
    Enter Shift Alt Ctrl Delete Apple Google Microsoft Chrome Edge Safari Gmail OAuth Native
    Bark ntfy Telegram Server Standard Webhooks Idempotency-Key If-Match ETag`.split(/\s+/),
 )

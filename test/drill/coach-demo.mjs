@@ -6,7 +6,7 @@ import { newFolder, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'coach demo: a company in euros sells its products, up to a year ahead'
 
-class CoachDemo extends Server {
+export class CoachDemo extends Server {
   arguments() {
     return ['demo', '--network', 'coach', '--data', this.data, '--port', String(this.port)]
   }

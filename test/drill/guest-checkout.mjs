@@ -110,7 +110,7 @@ async function needsAccount(check, { client, call, hold, tokens }, { token }) {
   let tried = 0
   for (const [path, operations] of Object.entries(paths)) {
     for (const [method, { security, operationId }] of Object.entries(operations)) {
-      if (!security?.[0]?.bearer || /^\/api\/v1\/(orders|bookings)\/\{/.test(path) || ['createOrder', 'quoteOrder', 'orderCard', 'checkVoucher', 'getPayment', 'correctGuestEmail'].includes(operationId)) continue
+      if (!security?.[0]?.bearer || /^\/api\/v1\/(orders|bookings)\/\{/.test(path) || ['createOrder', 'quoteOrder', 'orderCard', 'checkVoucher', 'getPayment', 'openWeChatSheet', 'correctGuestEmail'].includes(operationId)) continue
       ++tried
       const response = await client.call(method.toUpperCase(), path.replace(/\{\w+\}/g, '1'), { token })
       if (!['account_required', 'not_found'].includes(response.body?.code)) reached.push(`${operationId} ${codeOf(response)}`)

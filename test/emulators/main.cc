@@ -164,7 +164,20 @@ std::vector<http::route> routes(town& t, std::string const& self) {
     if (!error.empty()) return reply->respond(html("<p>" + error + "</p>", 403));
     next(std::move(request), std::move(reply));
   };
+  auto const wechat_authorization = [&t](http::request request,
+                                         std::unique_ptr<http::responder> reply) {
+    auto const lock = std::lock_guard{t.mutex};
+    auto const url = call_of(request, "").url;
+    auto const back = t.wechat.authorize(url.substr(url.find('?') + 1),
+                                         request.header("user-agent").value_or(""));
+    if (back.empty()) return reply->respond(html("<p>该链接无法访问</p>", 403));
+    auto out = http::response{.status = 302};
+    out.headers = {{"Location", back}};
+    reply->respond(std::move(out));
+  };
   auto all = std::vector<http::route>{
+      {"GET", "/wechat/authorize", wechat_authorization},
+      {"GET", "/wechat/token", api(t.wechat, "/wechat", self + "/wechat")},
       {"GET", "/alipay/gateway.do",
        opened("alipay", [&t](std::string const& url) { return t.ali.open_page(url); })},
       {"GET", "/wechat/page", wechat_cashier},
@@ -178,9 +191,10 @@ std::vector<http::route> routes(town& t, std::string const& self) {
         "/wechat/v3/refund/domestic/refunds/{id}"}) {
     all.push_back({"GET", path, api(t.wechat, "/wechat", self + "/wechat")});
   }
-  for (auto const* path : {"/wechat/v3/pay/transactions/native", "/wechat/v3/pay/transactions/h5",
-                           "/wechat/v3/refund/domestic/refunds",
-                           "/wechat/v3/pay/transactions/out-trade-no/{id}/close"}) {
+  for (auto const* path :
+       {"/wechat/v3/pay/transactions/native", "/wechat/v3/pay/transactions/h5",
+        "/wechat/v3/pay/transactions/jsapi", "/wechat/v3/refund/domestic/refunds",
+        "/wechat/v3/pay/transactions/out-trade-no/{id}/close"}) {
     all.push_back({"POST", path, api(t.wechat, "/wechat", self + "/wechat"), kBodyMax});
   }
   for (auto const* path :
@@ -209,6 +223,7 @@ void write_settings(std::filesystem::path const& folder,
   write(folder / "ours.pem", a.merchant.secret);
   write(folder / "theirs.pem", a.provider.open);
   write(folder / "wechat-api-key", w.api_key);
+  write(folder / "wechat-app-secret", w.app_secret);
   write(folder / "stripe-key", s.secret_key);
   write(folder / "stripe-webhook", s.webhook_secret);
   write(folder / "payments.toml",
@@ -227,6 +242,9 @@ serial = "{serial}"
 private_key = "ours.pem"
 api_key = "wechat-api-key"
 address = "{self}/wechat"
+app_secret = "wechat-app-secret"
+authorize_url = "{self}/wechat/authorize"
+token_url = "{self}/wechat/token"
 [stripe]
 secret_key = "stripe-key"
 webhook_secrets = "stripe-webhook"
@@ -251,7 +269,8 @@ int run(std::uint16_t port, std::uint16_t shop_port, std::filesystem::path const
                                 .address = self + "/wechat",
                                 .codes = self + "/pay/wechat_pay/",
                                 .pages = self + "/wechat/page?prepay_id=",
-                                .h5_origin = shop};
+                                .h5_origin = shop,
+                                .token_url = self + "/wechat/token"};
   auto const s = stripe_account{.address = self + "/stripe",
                                 .pages = self + "/pay/stripe/",
                                 .webhook = shop + "/api/v1/payment-notices/stripe"};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include <fmt/format.h>
 #include <openssl/evp.h>
@@ -19,6 +20,7 @@ using namespace std::chrono_literals;
 
 constexpr auto kOrders = std::string_view{"/v3/pay/transactions/out-trade-no/"};
 constexpr auto kRefundQuery = std::string_view{"/v3/refund/domestic/refunds/"};
+constexpr auto kOpenid = "oEmulatedBuyer00000000000001";
 constexpr auto kChina = seconds{8 * 3600};
 
 std::string text_at(json::object const& from, char const* key) {
@@ -88,6 +90,37 @@ std::string wechat_emulator::cashier_error(std::string_view referer,
   return {};
 }
 
+std::string wechat_emulator::authorize(std::string_view query, std::string_view user_agent) {
+  auto fields = fields_of(query);
+  auto const back = fields["redirect_uri"];
+  // WeChat matches the parameters in this order.
+  auto const expected =
+      fmt::format("appid={}&redirect_uri={}&response_type=code&scope=snsapi_base&state={}",
+                  account_.app_id, encoded(back), fields["state"]);
+  if (query != expected || fields["state"].size() > 128 || !user_agent.contains("MicroMessenger") ||
+      !back.starts_with(account_.h5_origin + "/")) {
+    return {};
+  }
+  auto const code = new_number("0", 31);
+  is_code_used_[code] = false;
+  return fmt::format("{}{}code={}&state={}", back, back.contains('?') ? '&' : '?', code,
+                     fields["state"]);
+}
+
+outbound::answer wechat_emulator::exchange_code(std::string_view query) {
+  auto fields = fields_of(query);
+  auto const refuse = [](int code, char const* message) {
+    return with(200, {{"errcode", code}, {"errmsg", message}});
+  };
+  if (fields["grant_type"] != "authorization_code") return refuse(40'002, "invalid grant_type");
+  if (fields["appid"] != account_.app_id) return refuse(40'013, "invalid appid");
+  if (fields["secret"] != account_.app_secret) return refuse(40'125, "invalid appsecret");
+  auto const found = is_code_used_.find(fields["code"]);
+  if (found == is_code_used_.end()) return refuse(40'029, "invalid code");
+  if (std::exchange(found->second, true)) return refuse(40'163, "code been used");
+  return with(200, {{"access_token", "unused"}, {"openid", kOpenid}, {"scope", "snsapi_base"}});
+}
+
 void wechat_emulator::use_account(std::string merchant_id, std::string api_key) {
   account_.merchant_id = std::move(merchant_id);
   account_.api_key = std::move(api_key);
@@ -107,6 +140,9 @@ bool wechat_emulator::is_from_merchant(outbound::call const& call, std::string_v
 }
 
 outbound::answer wechat_emulator::handle(outbound::call const& call) {
+  if (call.url.starts_with(account_.token_url + "?")) {
+    return exchange_code(call.url.substr(account_.token_url.size() + 1));
+  }
   auto const target = call.url.substr(account_.address.size());
   if (!call.url.starts_with(account_.address) || !is_from_merchant(call, target)) {
     return error(401, "SIGN_ERROR");
@@ -138,6 +174,7 @@ outbound::answer wechat_emulator::decide(std::string const& method,
   auto const what = json::parse(body).as_object();
   if (target == "/v3/pay/transactions/native") return create("native", what);
   if (target == "/v3/pay/transactions/h5") return create("h5", what);
+  if (target == "/v3/pay/transactions/jsapi") return create("jsapi", what);
   if (target == "/v3/refund/domestic/refunds") return refund_order(what);
   if (target.starts_with(kOrders) && target.ends_with("/close")) {
     auto* const found = find(target.substr(kOrders.size(), 32));
@@ -158,6 +195,15 @@ outbound::answer wechat_emulator::create(std::string_view kind, json::object con
   if (known != nullptr && known->is != trade::state::open) {
     return error(400, known->is == trade::state::paid ? "ORDER_PAID" : "ORDER_CLOSED");
   }
+  auto const is_jsapi = kind == "jsapi";
+  if (known != nullptr && is_jsapi != jsapi_trades_.contains(number)) {
+    return error(403, "OUT_TRADE_NO_USED");
+  }
+  if (is_jsapi) {
+    if (text_at(what.at("payer").as_object(), "openid") != kOpenid)
+      return error(400, "PARAM_ERROR");
+    jsapi_trades_.insert(number);
+  }
   if (known == nullptr) {
     add({.number = number,
          .reference = new_number("42000026", 20),
@@ -167,6 +213,7 @@ outbound::answer wechat_emulator::create(std::string_view kind, json::object con
          .until = parse_rfc3339(text_at(what, "time_expire")).value(),
          .notices = text_at(what, "notify_url")});
   }
+  if (is_jsapi) return with(200, {{"prepay_id", "wx" + number}});
   return kind == "h5" ? with(200, {{"h5_url", account_.pages + number}})
                       : with(200, {{"code_url", account_.codes + number}});
 }
@@ -196,7 +243,8 @@ json::object wechat_emulator::order_text(trade const& of) const {
                                                                         : "CLOSED"}};
   if (is_paid) {
     out["transaction_id"] = of.reference;
-    out["trade_type"] = "NATIVE";
+    out["trade_type"] = jsapi_trades_.contains(of.number) ? "JSAPI" : "NATIVE";
+    out["payer"] = json::object{{"openid", kOpenid}};
     out["success_time"] = to_rfc3339(of.paid_at, kChina);
     out["amount"] = json::object{{"total", count(of.amount)},
                                  {"payer_total", count(of.amount)},
@@ -390,8 +438,8 @@ std::string wechat_emulator::bill_csv(std::string_view day) const {
                                     "",
                                     of.reference,
                                     of.number,
-                                    "openid",
-                                    "NATIVE",
+                                    kOpenid,
+                                    jsapi_trades_.contains(of.number) ? "JSAPI" : "NATIVE",
                                     back == nullptr ? "SUCCESS" : "REFUND",
                                     "OTHERS",
                                     "CNY",

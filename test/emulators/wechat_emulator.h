@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,7 +28,10 @@ struct wechat_account {
   std::string address = "https://api.mch.weixin.qq.com";
   std::string codes = "weixin://wxpay/bizpayurl?pr=";  // start of what a QR code says
   std::string pages = "https://wx.tenpay.com/cgi-bin/mmpayweb-bin/checkmweb?prepay_id=";
-  std::string h5_origin = "https://tickets.example.org";  // registered for H5 payment
+  std::string h5_origin =
+      "https://tickets.example.org";  // registered for H5 payment and web authorization
+  std::string app_secret = "0123456789abcdef0123456789abcdef";
+  std::string token_url = "https://api.weixin.qq.com/sns/oauth2/access_token";
 };
 
 // https://pay.weixin.qq.com/doc/v3/merchant/4012791853
@@ -40,6 +44,9 @@ class wechat_emulator final : public emulator {
 
   // Why the H5 cashier page turns this browser away; empty if it does not.
   std::string cashier_error(std::string_view referer, std::string_view user_agent) const;
+
+  // The web authorization page: where it redirects a buyer inside WeChat. Empty: it refuses.
+  std::string authorize(std::string_view query, std::string_view user_agent);
 
   // Starts the migration to a public key. A response is signed with it if the request names it.
   void add_public_key(std::string id, key_pair const&);
@@ -83,6 +90,7 @@ class wechat_emulator final : public emulator {
   bool is_from_merchant(outbound::call const&, std::string_view target) const;
   outbound::answer decide(std::string const& method, std::string target, std::string const& body);
   outbound::answer create(std::string_view kind, boost::json::object const& what);
+  outbound::answer exchange_code(std::string_view query);
   outbound::answer refund_order(boost::json::object const& what);
   outbound::answer accept_refund(boost::json::object const& what);
   outbound::answer query_refund(std::string const& number);
@@ -108,6 +116,9 @@ class wechat_emulator final : public emulator {
   std::vector<certificate> certificates_;
   std::string public_key_id_;
   std::optional<payment::signing_key> public_key_;
+
+  std::map<std::string, bool> is_code_used_;
+  std::set<std::string> jsapi_trades_;
 
   struct accepted_refund {
     std::string order;

@@ -1,43 +1,30 @@
-// WeChat Pay in a real browser, against the emulated providers: on a phone, inside WeChat and on a computer.
+// WeChat Pay in a real browser, against the emulated providers: on a phone, inside WeChat without an app secret, and on a computer.
 import assert from 'node:assert/strict'
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { createServer } from 'node:net'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, day, departureOn, order } from '../../test/drill/client.mjs'
 import { importLine, newFolder, removeFolder, Server } from '../../test/drill/server.mjs'
 import { devices, fitWidth, launch, open, visible } from './browser.mjs'
 import { Checks } from './checks.mjs'
 import { translator } from './console/messages.mjs'
+import { insideWeChat, startProviders } from './wechat-providers.mjs'
 
-const build = new URL('../../build/', import.meta.url).pathname
-const insideWeChat = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/122.0 Mobile Safari/537.36 MicroMessenger/8.0.49'
 const password = 'correct horse battery'
 const locales = { zh: 'zh-CN', en: 'en-GB' }
 
-// The emulators and the server must know each other's port before either starts.
-async function freePorts(count) {
-  const listeners = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
-  await Promise.all(listeners.map((each) => once(each, 'listening')))
-  const ports = listeners.map((each) => each.address().port)
-  await Promise.all(listeners.map((each) => once(each.close(), 'close')))
-  return ports
-}
-
 const folder = newFolder('wechat-pay')
-const [shopPort, providersPort] = await freePorts(2)
+const providers = await startProviders(folder)
+const { shopPort } = providers
+const settings = join(folder, 'payments.toml')
 const shop = `http://127.0.0.1:${shopPort}`
 const checks = new Checks()
 const client = new Client(shopPort)
-const server = new Server(join(folder, 'data'), '--payments', join(folder, 'payments.toml'))
+const server = new Server(join(folder, 'data'), '--payments', settings)
 server.port = shopPort
-const providers = spawn(join(build, 'dev/chepiao_providers'), ['--port', providersPort, '--shop', shopPort, '--settings', folder], {
-  stdio: ['ignore', 'pipe', 'inherit'],
-})
 let browser
 let travellers = 0
 try {
-  await Promise.race([once(providers.stdout, 'data'), once(providers, 'exit')])
+  writeFileSync(settings, readFileSync(settings, 'utf8').replace(/^app_secret = .*\n/m, ''))
   importLine(folder, { seats: 100 })
   await server.start()
   browser = await launch()
@@ -46,7 +33,7 @@ try {
   await browser?.close()
   client.close()
   if (server.process) await server.stop()
-  providers.kill()
+  providers.stop()
   removeFolder(folder)
 }
 process.exit(checks.report())

@@ -72,10 +72,10 @@ std::string queue_reason(notice const& what) {
 std::vector<passenger_id> concerned_passengers(order_store& orders, notice const& what) {
   auto const is_move = what.kind == notice_kind::moved && what.other;
   auto const order = orders.find(is_move ? *what.other : what.order).value_or(stored_order{});
-  auto const named = what.tickets != 0 ? what.tickets : ~order.refunded;
+  auto const named = what.tickets.any() ? what.tickets : ~order.refunded;
   auto out = std::vector<passenger_id>{};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if (is_move || (named >> i & 1U) != 0) out.push_back(order.tickets[i].passenger);
+    if (is_move || named.has(i)) out.push_back(order.tickets[i].passenger);
   }
   return out;
 }

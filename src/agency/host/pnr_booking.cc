@@ -24,7 +24,7 @@ bool is_lost(booking_view const& booking, ticket_id ticket) {
 }
 
 ticket_state state_of(booking_view const& booking, order_view const& order, std::uint8_t index) {
-  auto const is_in = [&](std::uint64_t mask) { return (mask >> index & 1U) != 0; };
+  auto const is_in = [&](ticket_mask mask) { return mask.has(index); };
   if (is_in(order.changed)) return ticket_state::exchanged;
   if (is_in(order.refunded)) {
     return is_lost(booking, {order.order, index}) ? ticket_state::lost : ticket_state::refunded;
@@ -72,8 +72,7 @@ pnr_booking booking_of_pnr(booking_view const& booking,
                              .route = order->routes.at(i),
                              .state = state});
       // A compensated ticket can be neither refunded nor changed.
-      if ((listed_tickets(order->compensated) >> i & 1U) != 0)
-        out.tickets.back().route.fee_free = false;
+      if (listed_tickets(order->compensated).has(i)) out.tickets.back().route.fee_free = false;
     }
   }
   std::ranges::stable_sort(out.tickets, {}, [](pnr_ticket const& each) {

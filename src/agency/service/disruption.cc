@@ -51,9 +51,9 @@ std::vector<party_ticket> party_tickets(stored_order const& order,
     if (!only.empty() && std::ranges::count(only, order.tickets[i].passenger) == 0) continue;
     out.push_back({.held = &order.tickets[i],
                    .route = &order.routes.at(i),
-                   .is_gone = (order.refunded >> i & 1U) != 0,
-                   .is_changed = (order.changed >> i & 1U) != 0,
-                   .is_compensated = (listed_tickets(order.compensated) >> i & 1U) != 0,
+                   .is_gone = order.refunded.has(i),
+                   .is_changed = order.changed.has(i),
+                   .is_compensated = listed_tickets(order.compensated).has(i),
                    .order = order.order,
                    .index = i});
   }
@@ -126,17 +126,18 @@ std::vector<party_leg> waited_for_legs(stored_order const& order) {
 // The journal does not say whose fee was returned. A fee is kept of a refund or of the change that
 // made the order, so it is clear if all of them are one passenger's, or if there is only the
 // change.
-std::uint64_t tickets_with_fee(stored_order const& order) {
+ticket_mask tickets_with_fee(stored_order const& order) {
   auto const refunded = order.refunded & ~order.changed;
-  auto const charged = order.replaces ? ~std::uint64_t{0} : refunded;
-  return refunded == 0 || passengers_of(order, charged).size() == 1 ? charged : 0;
+  auto const charged = order.replaces ? ticket_mask::all() : refunded;
+  return refunded.empty() || passengers_of(order, charged).size() == 1 ? charged : ticket_mask{};
 }
 
 // Nothing if the event did not concern these passengers.
 std::optional<std::vector<party_ticket>> affected_tickets(disruption const& what,
                                                           stored_order const& order,
                                                           std::span<passenger_id const> only) {
-  if (order.tickets.empty() || (what.kind == disruption_kind::fee_returned && what.tickets == 0)) {
+  if (order.tickets.empty() ||
+      (what.kind == disruption_kind::fee_returned && what.tickets.empty())) {
     return std::vector<party_ticket>{};
   }
   auto tickets = party_tickets(order, only);
@@ -146,9 +147,8 @@ std::optional<std::vector<party_ticket>> affected_tickets(disruption const& what
     std::erase_if(tickets, std::not_fn(fits));
     return true;
   };
-  if (what.tickets != 0) {
-    std::erase_if(tickets,
-                  [&](party_ticket const& each) { return (what.tickets >> each.index & 1U) == 0; });
+  if (what.tickets.any()) {
+    std::erase_if(tickets, [&](party_ticket const& each) { return !what.tickets.has(each.index); });
     if (tickets.empty()) return std::nullopt;
   } else {
     if (!narrow(&may_concern) && !only.empty()) return std::nullopt;
@@ -298,11 +298,11 @@ bool is_part_of_change(disruption_kind kind, stored_order const& order) {
 
 }  // namespace
 
-std::vector<passenger_id> passengers_of(stored_order const& order, std::uint64_t tickets) {
+std::vector<passenger_id> passengers_of(stored_order const& order, ticket_mask tickets) {
   auto out = std::vector<passenger_id>{};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const who = order.tickets[i].passenger;
-    if ((tickets >> i & 1U) != 0 && std::ranges::count(out, who) == 0) out.push_back(who);
+    if (tickets.has(i) && std::ranges::count(out, who) == 0) out.push_back(who);
   }
   return out;
 }
@@ -353,7 +353,7 @@ std::optional<disruption_report> report_disruption(disruption const& what,
   }
   for (auto const& each : affected) {
     add_party_leg(out.affected, each);
-    if (out.event.tickets != 0) add_concerned(out, each);
+    if (out.event.tickets.any()) add_concerned(out, each);
   }
   if (is_about_running(what.kind)) add_riders(out, booking, affected, only);
   for (auto const& each : booking.orders) add_current_state(out, each, only);

@@ -49,7 +49,7 @@ struct disruption {
   minor_units amount{};  // returned, or due
   seconds delay{};
   account_id staff{};               // who did it, and needs no notice; 0 if unknown
-  std::uint64_t tickets = 0;        // of `order`, bit by bit; 0 if it names none
+  ticket_mask tickets{};            // of `order`; 0 if it names none
   std::optional<order_id> other{};  // the new order of an exchange
 };
 
@@ -85,6 +85,6 @@ std::optional<disruption_report> report_disruption(disruption const&,
 
 // In the order of their tickets.
 std::vector<passenger_id> passengers_of(stored_order const&,
-                                        std::uint64_t tickets = ~std::uint64_t{0});
+                                        ticket_mask tickets = ticket_mask::all());
 
 }  // namespace chepiao::agency

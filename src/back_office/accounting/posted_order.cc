@@ -22,7 +22,8 @@ void visit_posted_order(auto& o, auto& codec) {
     for (auto& line : codec.length(o.pass->lines)) visit_tax_line(line, codec);
   }
   for (auto& part : codec.length(o.replaces)) {
-    codec.fields(part.order.high, part.order.low, part.tickets);
+    codec.fields(part.order.high, part.order.low);
+    visit_ticket_mask(part.tickets, codec);
   }
   for (auto& part : codec.length(o.funded_by)) codec.fields(part.refunded_to, part.left);
 }

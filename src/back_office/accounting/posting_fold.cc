@@ -32,7 +32,7 @@ std::vector<tax_line> posted_lines(held_ticket const& ticket) {
 }  // namespace
 
 std::string posting_fold::schema(books_basis const& basis, timetable const& schedule) {
-  return fmt::format("-- The books in {}, with earlier rates until {}\n{}{}{}{}",
+  return fmt::format("-- The books in {}, with earlier rates until {}; layout 2\n{}{}{}{}",
                      basis.zone.empty() ? schedule.operator_zone : basis.zone,
                      basis.earlier.until.time_since_epoch().count(), kEntryLogSchema,
                      kDailyBooksSchema, kPaymentAccountSchema,

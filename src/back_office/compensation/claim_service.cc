@@ -117,7 +117,7 @@ bool claim_service::is_no_show(stored_booking const& booking, timed_journey cons
   return with.records.has_no_show(tickets) && with.reporting.read([&](sql::connection& db) {
     return std::ranges::none_of(journey.tickets(), [&](ticket_id id) {
       auto const order = find_indexed_order(db, id.order);
-      return order && (order->checked_in >> id.index & 1U) != 0;
+      return order && order->checked_in.has(id.index);
     });
   });
 }

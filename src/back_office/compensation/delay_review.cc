@@ -140,7 +140,7 @@ bool delay_review::is_paid_unasked(late_journey const& journey) const {
     return std::ranges::all_of(journey.legs, [&](journey_leg const& leg) {
       auto const ticket = leg.tickets.front();
       auto const order = find_indexed_order(db, ticket.order);
-      if (order && (order->checked_in >> ticket.index & 1U) != 0) return true;
+      if (order && order->checked_in.has(ticket.index)) return true;
       auto const departure = find_departure_record(db, leg.departure);
       return departure && departure->is_closed;
     });

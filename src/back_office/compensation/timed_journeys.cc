@@ -54,7 +54,7 @@ class promise_finder {
   leg_end const& end_of(leg_facts const& leg) const { return is_arrival_ ? leg.to : leg.from; }
 
   bool was_disrupted(ticket_id old, stored_order const& change) const {
-    auto const was_free = (order_in(booking_, old.order).was_fee_free >> old.index & 1U) != 0;
+    auto const was_free = order_in(booking_, old.order).was_fee_free.has(old.index);
     return route_of(old).status.cancelled || ticket_of(old).place == ticket_place::none ||
            has_ticket(change.replaces.value().rebooks, old) ||
            (was_free && change.created_at >= route_of(old).current().from.at - kSameTravelDay);

@@ -26,13 +26,12 @@ void add_chart_tickets(departure_chart& chart, departure_order const& entry, sto
   }
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto& t = order.tickets[i];
-    if (t.departure != chart.departure.id || (order.refunded >> i & 1U) != 0) {
+    if (t.departure != chart.departure.id || order.refunded.has(i)) {
       continue;
     }
     auto state = chart_ticket_state::held;
     if (order.status == order_status::ticketed) {
-      state = (entry.checked_in >> i & 1U) != 0 ? chart_ticket_state::checked_in
-                                                : chart_ticket_state::sold;
+      state = entry.checked_in.has(i) ? chart_ticket_state::checked_in : chart_ticket_state::sold;
     }
     auto const is_lost = t.place == ticket_place::none || !chart.departure.carries(t.from, t.to);
     clamp_stops(chart.departure, t.from, t.to);

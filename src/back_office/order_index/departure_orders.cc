@@ -9,7 +9,7 @@ namespace chepiao {
 
 std::vector<departure_order> orders_of_departure(sql::connection& reporting, departure_id id) {
   auto query = reporting.prepare(
-      "SELECT status, channel, checked_in, high, low FROM order_index"
+      "SELECT status, channel, high, low, checked_in FROM order_index"
       " WHERE order_no = ? AND status NOT IN (?, ?)");
   auto index = key_index_reader{reporting, kOrdersByDeparture};
   auto out = std::vector<departure_order>{};
@@ -17,7 +17,8 @@ std::vector<departure_order> orders_of_departure(sql::connection& reporting, dep
     auto const reset = reset_after{query};
     if (fill(query, number, order_status::cancelled, order_status::expired).step()) {
       auto& each = out.emplace_back();
-      read_row(query, each.status, each.channel, each.checked_in, each.order.high, each.order.low);
+      read_row(query, each.status, each.channel, each.order.high, each.order.low);
+      each.checked_in = ticket_mask::from_text(query.text(4));
     }
   }
   return out;

@@ -14,7 +14,7 @@ struct departure_order {
   order_id order;
   order_status status{};
   sales_channel channel{};
-  std::uint64_t checked_in = 0;  // bit i: ticket i passed a gate
+  ticket_mask checked_in{};  // passed a gate
 };
 
 // Those of one departure, open or past, oldest first, from the reporting store. Cancelled and

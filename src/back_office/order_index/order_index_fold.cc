@@ -12,10 +12,6 @@
 namespace chepiao {
 namespace {
 
-std::uint64_t ticket_bit(std::size_t index) {
-  return index < 64 ? std::uint64_t{1} << index : 0;
-}
-
 timeline_kind timeline_kind_of(order_change change) {
   switch (change) {
     case order_change::schedule_changed:
@@ -249,7 +245,7 @@ class order_indexer final : public reporting_fold {
 
   void on(ticket_checked_in const& e) {
     if (auto* const row = rows_.find(e.order)) {
-      row->checked_in |= ticket_bit(e.ticket);
+      row->checked_in.add(e.ticket);
       row->timeline.push_back({.at = e.seen_at,
                                .kind = timeline_kind::checked_in,
                                .staff = e.staff,
@@ -282,10 +278,10 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(departure_restocked const& e) {
-    auto moved = std::map<order_id, std::uint64_t>{};
+    auto moved = std::map<order_id, ticket_mask>{};
     for (auto const& each : e.places) {
       if (each.is_reseated()) {
-        moved[each.order] |= ticket_bit(each.ticket);
+        moved[each.order].add(each.ticket);
       }
     }
     for (auto const& [order, tickets] : moved) {
@@ -376,7 +372,7 @@ class order_indexer final : public reporting_fold {
     row.total = {};
     for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
       row.total += tickets[i].price;
-      row.live_tickets |= ticket_bit(i);
+      row.live_tickets.add(i);
       rows_.link(row, tickets[i].departure);
       rows_.link(row, tickets[i].passenger);
     }
@@ -392,7 +388,7 @@ class order_indexer final : public reporting_fold {
     if (auto* const row = log(order, entry)) {
       row->live_tickets &= ~entry.tickets;
       row->was_changed = row->was_changed || entry.kind != timeline_kind::refunded;
-      if (row->live_tickets == 0) {
+      if (row->live_tickets.empty()) {
         row->status = row->was_changed ? order_status::changed : order_status::refunded;
       }
     }

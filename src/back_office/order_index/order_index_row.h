@@ -18,15 +18,15 @@ struct order_index_row {
   account_id account{};
   sales_channel channel{};
   std::optional<order_id> replaces{};
-  std::uint64_t replaced_tickets = 0;
+  ticket_mask replaced_tickets{};
   minor_units change_fee{};
   bool extras_only = false;
   // The members below change.
   order_status status{};
-  minor_units total{};             // while it waits: the deposit
-  std::uint64_t live_tickets = 0;  // bit i: ticket i is neither refunded nor changed
+  minor_units total{};         // while it waits: the deposit
+  ticket_mask live_tickets{};  // neither refunded nor changed
   bool was_changed = false;
-  std::uint64_t checked_in = 0;
+  ticket_mask checked_in{};
   minor_units redeemed{};  // of vouchers
   std::vector<passenger_id> passengers{};
   std::vector<timeline_entry> timeline{};

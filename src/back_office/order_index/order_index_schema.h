@@ -22,7 +22,7 @@ CREATE TABLE order_index (
   channel     INTEGER NOT NULL,
   status      INTEGER NOT NULL,
   total       INTEGER NOT NULL,
-  checked_in  INTEGER NOT NULL,
+  checked_in  TEXT    NOT NULL,  -- ticket_mask::text()
   details     BLOB    NOT NULL  -- see order_index_row.cc; with accepted terms
 ) STRICT;
 CREATE INDEX order_index_by_id ON order_index (high, low);

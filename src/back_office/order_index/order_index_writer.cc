@@ -45,8 +45,8 @@ order_index_row* order_index_writer::find(order_id id) {
     return nullptr;
   }
   auto& [r, stored_total] = loaded_.emplace_back(loaded_row{.row = {.id = id}});
-  read_row(select_order_, r.number, r.created_at, r.account, r.channel, r.status, r.total,
-           r.checked_in);
+  read_row(select_order_, r.number, r.created_at, r.account, r.channel, r.status, r.total);
+  r.checked_in = ticket_mask::from_text(select_order_.text(6));
   r.unpack_details(field_unpacker{select_order_.blob(7)});
   stored_total = r.total;
   return rows_by_id_[id] = &r;

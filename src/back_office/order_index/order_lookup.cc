@@ -143,13 +143,14 @@ std::optional<indexed_order> find_indexed_order(sql::connection& db, order_id id
 std::vector<indexed_order> orders_numbered(sql::connection& db,
                                            std::span<std::int64_t const> numbers) {
   auto query = db.prepare(
-      "SELECT order_no, channel, checked_in, high, low FROM order_index WHERE order_no = ?");
+      "SELECT order_no, channel, high, low, checked_in FROM order_index WHERE order_no = ?");
   auto out = std::vector<indexed_order>{};
   for (auto const number : numbers) {
     auto const reset = reset_after{query};
     if (fill(query, number).step()) {
       auto& each = out.emplace_back();
-      read_row(query, each.number, each.channel, each.checked_in, each.order.high, each.order.low);
+      read_row(query, each.number, each.channel, each.order.high, each.order.low);
+      each.checked_in = ticket_mask::from_text(query.text(4));
     }
   }
   return out;

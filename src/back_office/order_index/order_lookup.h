@@ -21,7 +21,7 @@ struct indexed_order {
   std::int64_t number = 0;
   order_id order;
   sales_channel channel{};
-  std::uint64_t checked_in = 0;  // bit i: ticket i passed a gate
+  ticket_mask checked_in{};  // passed a gate
 };
 
 // An order matches if it has any of these.

@@ -67,7 +67,7 @@ struct timeline_entry {
   std::optional<payment_method> method{};
   account_id staff{};
   std::optional<order_id> other{};
-  std::uint64_t tickets = 0;  // bit i: ticket i
+  ticket_mask tickets{};
   refund_cause cause{};
   waiver_reason reason{};
   seconds delay{};

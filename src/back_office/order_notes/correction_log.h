@@ -5,6 +5,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "sales/event/ticket_mask.h"
 
 // The record of who corrected a name or an email address, without either, in back_office.db. Any
 // thread; every call blocks, and throws sql::error.
@@ -16,7 +17,7 @@ class back_office_db;
 struct order_correction {
   account_id staff{};
   instant at{};
-  std::uint64_t tickets = 0;  // whose name it was, bit by bit; none for the email address
+  ticket_mask tickets{};  // whose name it was; none for the email address
 };
 
 void record_correction(back_office_db&, order_id, order_correction const&);

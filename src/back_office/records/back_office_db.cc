@@ -335,6 +335,20 @@ CREATE TABLE chart_tax_codes (
   PRIMARY KEY (month, country, permille)) STRICT;
 )sql";
 
+constexpr auto kTranslationTable = R"sql(
+CREATE TABLE translations (
+  language TEXT NOT NULL,
+  digest TEXT NOT NULL,         -- of the source, which may be too long for an index
+  source TEXT NOT NULL,
+  text TEXT NOT NULL,
+  PRIMARY KEY (language, digest)) STRICT;
+)sql";
+
+// Tickets beyond the 64 that `tickets` has bits for, as ticket_mask::text().
+constexpr auto kLargeCorrectionColumn = R"sql(
+ALTER TABLE order_corrections ADD COLUMN more_tickets TEXT NOT NULL DEFAULT '';
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -360,8 +374,11 @@ store_definition back_office_store() {
                      {12, kLimitAndCountTables},
                      {13, kCompensationTables},
                      {14, kTermsAndPastLoadTables},
-                     {15, kAccountingTables}},
-      .additive_migrations = {{3, 15}, {9, 15}, {11, 15}, {12, 15}, {13, 15}, {14, 15}},
+                     {15, kAccountingTables},
+                     {16, kTranslationTable},
+                     {17, kLargeCorrectionColumn}},
+      .additive_migrations =
+          {{3, 17}, {9, 17}, {11, 17}, {12, 17}, {13, 17}, {14, 17}, {15, 17}, {16, 17}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -391,6 +408,7 @@ store_definition back_office_store() {
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
+          {"at most 10,000 rows for each language", {"translations"}},
           {"those of single days are deleted after a year", {"driver_assignments"}},
           {"those of past days are deleted at the next assignment", {"former_drivers"}},
           {"one row for each role that was given limits", {"role_limits"}},

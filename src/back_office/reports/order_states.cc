@@ -9,7 +9,8 @@ void visit_journey(auto& j, auto& codec) {
 
 void visit_ticket_set(auto& tickets, auto& codec) {
   for (auto& part : codec.length(tickets)) {
-    codec.fields(part.order.high, part.order.low, part.tickets);
+    codec.fields(part.order.high, part.order.low);
+    visit_ticket_mask(part.tickets, codec);
   }
 }
 

@@ -37,7 +37,7 @@ void drop_tickets(ticket_set& from, ticket_set const& gone) {
   for (auto& part : from) {
     part.tickets &= ~mask_in(gone, part.order);
   }
-  std::erase_if(from, [](order_tickets const& part) { return part.tickets == 0; });
+  std::erase_if(from, [](order_tickets const& part) { return part.tickets.empty(); });
 }
 
 // Each method books what the method of the same event in sales/booking/apply*.cc transfers.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <mutex>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "platform/base/language.h"
+#include "platform/i18n/text_catalog.h"
 
 namespace chepiao {
 
@@ -15,9 +17,12 @@ namespace sql {
 class connection;
 }
 
-// The store of the operator's languages and rewordings in back_office.db. While it exists, they are
-// the process's current_wording(). A change is durable before it takes effect. Any thread; every
-// call throws sql::error.
+inline constexpr auto kTranslationsPerLanguageMax = std::size_t{10'000};
+inline constexpr auto kTranslationBytesPerLanguageMax = std::size_t{16'000'000};
+
+// The store of the operator's languages, rewordings and translations in back_office.db. While it
+// exists, they are the process's current_wording() and current_translations(). A change is durable
+// before it takes effect. Any thread; every call throws sql::error.
 class wording_store {
  public:
   explicit wording_store(back_office_db&);
@@ -27,6 +32,9 @@ class wording_store {
   void set_languages(std::vector<language> const&);
   // Without a text, it restores the original.
   void reword(language, std::string const& key, std::optional<std::string> const& text);
+  // By source; an empty text deletes. False, with nothing changed, if the language would have more
+  // than kTranslationsPerLanguageMax or kTranslationBytesPerLanguageMax.
+  [[nodiscard]] bool translate(language, text_map const& changes);
 
  private:
   back_office_db& records_;

@@ -26,6 +26,7 @@ constexpr auto kDemoNetworks = std::to_array<demo_network>({
     {"rail", "/", "demo-timetable"},
     {"coach", "/coach", "demo-coach-timetable"},
 });
+constexpr auto kCoachWording = std::string_view{"/coach/texts/wording.json"};
 
 // Writes the embedded timetable into the data folder. True if it replaces a different one. A
 // restored backup has none, and keeps its catalog.
@@ -89,6 +90,8 @@ int run_demo(demo_arguments const& arguments) {
     auto const mail = arguments.data / "demo-mail";
     create_directories(mail);
     selling.mail = {.server = mail.string(), .from = "Larkline Coaches <tickets@example.org>"};
+    auto const files = demo_files();
+    selling.demo_wording = std::ranges::find(files, kCoachWording, &embedded_file::path)->bytes;
     fmt::print("Emails are written to {}\n", mail.string());
     return serve(selling);
   }

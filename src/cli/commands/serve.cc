@@ -25,6 +25,7 @@
 #include "server/listeners/monitoring.h"
 #include "server/listeners/server_assets.h"
 #include "server/listeners/stop_signals.h"
+#include "server/listeners/wechat_domain_file.h"
 #include "server/listeners/wire12306.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
@@ -128,7 +129,8 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto const folder = data_folder{arguments.data, when_missing::create, kRestartLockTimeout};
   make_stores_private(folder.path());
   auto bases = std::optional<base_loader>{};  // it outlives every reader of the read models
-  auto const files = http::static_files(server_assets());
+  auto const files =
+      with_wechat_domain_file(http::static_files(server_assets()), arguments.wechat_domain_file);
   auto const pages = arguments.agency_only ? with_agency_home(files) : files;
   auto const is_node = !arguments.cluster.database.empty();
   (is_node ? link_archives : relocate_archives)(folder.path(), arguments.archive);

@@ -283,6 +283,10 @@ void add_settings(CLI::App& command, serve_arguments& a) {
           "payment providers (TOML; see docs/operations/payments.md); default: only the sandbox")
       ->check(file_or_none());
   command
+      .add_option("--wechat-domain-file", a.wechat_domain_file,
+                  "WeChat's MP_verify_*.txt, to publish at the site's root")
+      ->check(CLI::ExistingFile);
+  command
       .add_option("--sandbox", a.sandbox,
                   "issue test tickets without payment; auto: on with --demo or without --payments; "
                   "opt-in: off until it is turned on in the console")

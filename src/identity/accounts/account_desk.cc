@@ -13,6 +13,7 @@
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/or_refusal.h"
+#include "identity/accounts/phone_accounts.h"
 #include "identity/accounts/staff_refusals.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
@@ -88,7 +89,15 @@ void account_desk::add_missing_keys() {
 }
 
 std::optional<account_profile> account_desk::profile_of(account_id account) const {
-  auto const found = with_.readers.with([&](identity_db& db) { return db.contacts.find(account); });
+  auto phone = std::string{};
+  auto const found = with_.readers.with([&](identity_db& db) {
+    if (auto const sealed = db.persons.phone_of(account)) {
+      phone = db.customers.is_guest(account)
+                  ? with_.seals.open(*sealed, {"phones.number", std::to_underlying(account)})
+                  : verified_phone_of(db, with_.seals, account).value_or("");
+    }
+    return db.contacts.find(account);
+  });
   if (!found) {
     return std::nullopt;
   }
@@ -96,7 +105,8 @@ std::optional<account_profile> account_desk::profile_of(account_id account) cons
                          .email = with_.seals.open(found->email, place_of_address(account)),
                          .is_email_confirmed = found->confirmed_at.has_value(),
                          .speaks = found->speaks,
-                         .created_at = found->created_at};
+                         .created_at = found->created_at,
+                         .phone = std::move(phone)};
 }
 
 void account_desk::set_language(account_id account,
@@ -127,6 +137,10 @@ void account_desk::with_password(account_id account,
         auto const found = or_refusal([&]() -> result<account_secret> {
           auto const known =
               with_.readers.with([&](identity_db& db) { return db.accounts.find(account); });
+          if (known && is_sms_code(shown)) {
+            TRY(use_code_as_password(with_, account, shown));
+            return *known;
+          }
           return known && with_.hasher.matches(shown, known->password)
                      ? result<account_secret>{*known}
                      : refuse(refusal_code::wrong_credentials);

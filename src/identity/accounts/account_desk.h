@@ -29,6 +29,11 @@ struct account_profile {
   bool is_email_confirmed = false;
   outbound::language speaks{};
   instant created_at{};
+  std::string phone = {};  // a guest's, or the one that signs in; empty if there is neither
+
+  // Where messages about bookings go.
+  std::string const& address() const { return is_email_confirmed || phone.empty() ? email : phone; }
+  bool has_usable_address() const { return is_email_confirmed || !phone.empty(); }
 };
 
 // All calls from any thread; callbacks as those of identity.
@@ -49,8 +54,8 @@ class account_desk {
   std::optional<account_profile> profile_of(account_id) const;
   void set_language(account_id, outbound::language, std::move_only_function<void(result<void>)>);
 
-  // Is it the password of who is signed in? Refusals: wrong_credentials, too_many_attempts,
-  // overloaded.
+  // Is it the password of who is signed in, or a new code sent to the phone that signs in?
+  // Refusals: wrong_credentials, too_many_attempts, overloaded.
   void check_password(account_id,
                       std::string password,
                       visitor const&,

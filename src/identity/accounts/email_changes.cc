@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/decision.h"
+#include "identity/accounts/search_keys.h"
 #include "notify/outbox/mail_address.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
@@ -36,6 +38,23 @@ std::string booking_list(std::vector<order_id> const& bookings, language in) {
     references.push_back(to_text(reference_of(booking)));
   }
   return local_list(references, in);
+}
+
+void store_address(identity_db& db, identity_means const& with, email_change change) {
+  if (outbound::is_phone_number(change.address)) {
+    auto const place = cell{"phones.number", std::to_underlying(change.account)};
+    db.persons.set_phone(change.account, {.number = with.seals.seal(change.address, place),
+                                          .hash = phone_search_key(with.keys, change.address)});
+    change.address.clear();
+    change.confirmed_at.reset();
+  } else if (auto const before = db.contacts.find(change.account);
+             before && !before->confirmed_at && db.customers.is_guest(change.account) &&
+             !change.is_by_staff) {
+    db.persons.erase_phone(change.account);  // the address replaces it
+  }
+  db.contacts.set_email(change.account,
+                        with.seals.seal(change.address, account_email_cell(change.account)),
+                        email_key(with.keys, change.address), change.confirmed_at);
 }
 
 }  // namespace
@@ -73,9 +92,7 @@ void email_changes::write(std::move_only_function<result<email_change>(identity_
       [this, change_in = std::move(decide_change)](identity_db& db) mutable -> result<notice> {
         auto const change = TRY(change_in(db));
         auto email = announcement(db, change);
-        db.contacts.set_email(change.account,
-                              with_.seals.seal(change.address, account_email_cell(change.account)),
-                              email_key(with_.keys, change.address), change.confirmed_at);
+        store_address(db, with_, change);
         return email;
       },
       [this, done = std::move(callback)](result<notice> stored) mutable {

@@ -14,7 +14,7 @@ namespace chepiao {
 
 struct email_change {
   account_id account{};
-  std::string address;  // in normal form; empty removes it
+  std::string address;  // in normal form; empty removes it. A guest's may be a phone number
   std::optional<instant> confirmed_at{};
   bool is_by_staff = false;
   std::vector<order_id> bookings = {};  // of a guest, who has no account to be told about

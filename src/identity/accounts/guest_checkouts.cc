@@ -11,7 +11,9 @@
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/last_sign_in.h"
+#include "identity/accounts/search_keys.h"
 #include "identity/accounts/token.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/values.h"
@@ -57,7 +59,7 @@ void guest_checkouts::begin(guest_contact const& contact,
                             std::chrono::days presale,
                             std::move_only_function<void(result<guest_session>)> callback) {
   // A walk-in may have no address, but this guest has nothing else.
-  if (auto email = normal_email(contact.email); !email) {
+  if (auto email = normal_email(contact.email); !email && contact.phone.empty()) {
     return callback(std::unexpected{std::move(email).error()});
   }
   auto const now = with_.time.now();
@@ -139,9 +141,13 @@ std::uint64_t guest_checkouts::address_hash(account_id account, std::string_view
   return first_u64(with_.keys.link.of(message.bytes()));
 }
 
+std::string guest_checkouts::link_token(guest_grant grant, std::string_view address) const {
+  grant.sent_to = address_hash(grant.account, address);
+  return token_for(grant);
+}
+
 std::string guest_checkouts::link_for(guest_grant grant, std::string_view email) const {
-  grant.sent_to = address_hash(grant.account, email);
-  return fmt::format("{}/booking#token={}", site(), token_for(grant));
+  return fmt::format("{}/booking#token={}", site(), link_token(grant, email));
 }
 
 void guest_checkouts::correct_email(email_change change,
@@ -175,9 +181,14 @@ bool guest_checkouts::is_current(guest_grant const& grant) const {
       with_.readers.with([&](identity_db& db) { return db.contacts.find(grant.account); });
   if (!guest || !grant.order) return guest.has_value();
   if (!grant.sent_to) return guest->confirmed_at == guest->created_at;
-  auto const email =
-      with_.seals.open(guest->email, {"accounts.email", std::to_underlying(grant.account)});
-  return grant.sent_to == address_hash(grant.account, email);
+  auto const id = std::to_underlying(grant.account);
+  auto address = with_.seals.open(guest->email, {"accounts.email", id});
+  if (address.empty()) {
+    auto const phone =
+        with_.readers.with([&](identity_db& db) { return db.persons.phone_of(grant.account); });
+    if (phone) address = with_.seals.open(*phone, {"phones.number", id});
+  }
+  return grant.sent_to == address_hash(grant.account, address);
 }
 
 bool guest_checkouts::admit_link_email(account_id account) {
@@ -192,8 +203,16 @@ std::optional<instant> guest_checkouts::started_at(account_id account) const {
   });
 }
 
-std::vector<account_id> guest_checkouts::with_email(std::string_view normal,
-                                                    std::size_t limit) const {
+std::vector<account_id> guest_checkouts::with_address(std::string_view normal,
+                                                      std::size_t limit) const {
+  if (outbound::is_phone_number(normal)) {
+    return with_.readers.with([&](identity_db& db) {
+      auto query = db.connection.prepare(
+          "SELECT id FROM phones CROSS JOIN accounts ON id = account WHERE phones.hash = ?"
+          " AND is_guest = 1 AND email_confirmed_at IS NULL ORDER BY created_at DESC LIMIT ?");
+      return guest_ids_in(fill(query, phone_search_key(with_.keys, normal), limit));
+    });
+  }
   auto const key = email_key(with_.keys, normal);
   return with_.readers.with([&](identity_db& db) {
     auto query = db.connection.prepare(

@@ -61,7 +61,7 @@ class guest_checkouts {
   std::string site() const { return site_.get(); }
 
   // The session outlasts a journey at the end of the `presale` period.
-  // Refusals: invalid_field ("email"), overloaded, storage_full, stopping.
+  // Refusals: invalid_field ("email", "phone"), overloaded, storage_full, stopping.
   void begin(guest_contact const&,
              std::string peer,
              std::chrono::days presale,
@@ -73,8 +73,9 @@ class guest_checkouts {
   // guest_link_expired.
   result<guest_grant> verify(std::string_view token) const;
   // The address of the shop's page for this grant, with the token in its fragment.
-  // It works while `email` is the guest's address.
+  // It works while `email` is the guest's address, which may be a phone number.
   std::string link_for(guest_grant, std::string_view email) const;
+  std::string link_token(guest_grant, std::string_view address) const;  // the token alone
 
   // Refusals: too_many_attempts, guest_link_invalid after erasure, overloaded, storage_full,
   // stopping.
@@ -90,8 +91,9 @@ class guest_checkouts {
   bool is_current(guest_grant const&) const;
   // Nothing for all but online guests, and after erasure.
   std::optional<instant> started_at(account_id) const;
-  // Online guests and counter buyers, newest first.
-  std::vector<account_id> with_email(std::string_view normal, std::size_t limit) const;
+  // Online guests and counter buyers whose messages go to this email address or phone number,
+  // newest first.
+  std::vector<account_id> with_address(std::string_view normal, std::size_t limit) const;
   // Guests whose retention may have ended.
   std::vector<account_id> due_for_review(std::size_t limit) const;
 

@@ -33,6 +33,7 @@
 #include "identity/accounts/notification_book.h"
 #include "identity/accounts/or_refusal.h"
 #include "identity/accounts/personal_data.h"
+#include "identity/accounts/phone_accounts.h"
 #include "identity/accounts/second_factors.h"
 #include "identity/accounts/session_book.h"
 #include "identity/accounts/staff_invitations.h"
@@ -171,6 +172,7 @@ struct identity::impl {
   linked_accounts links{means, access};
   session_book sessions;
   second_factors factors{means, sessions};
+  phone_accounts phones{means, sessions, factors};
   device_sign_ins devices{means, sessions};
   invoice_book invoices{means, retention_years, restored_at};
   notification_book notifications{means};
@@ -416,6 +418,10 @@ name_corrections& identity::corrections() const {
 
 guest_accounts& identity::guests() const {
   return impl_->guests;
+}
+
+phone_accounts const& identity::phones() const {
+  return impl_->phones;
 }
 
 guest_checkouts& identity::checkouts() const {

@@ -124,6 +124,7 @@ class guest_accounts;
 class guest_checkouts;
 class imported_records;
 class name_corrections;
+class phone_accounts;
 class second_factors;
 class session_book;
 class staff_invitations;
@@ -185,6 +186,7 @@ class identity {
   name_corrections& corrections() const;
   guest_accounts& guests() const;
   guest_checkouts& checkouts() const;
+  phone_accounts const& phones() const;
   imported_records& imports() const;
   first_administrator& first_run() const;
   staff_invitations& invitations() const;

@@ -16,6 +16,7 @@
 #include "identity/accounts/name_index.h"
 #include "identity/accounts/pending_travellers.h"
 #include "identity/accounts/sealed_columns.h"
+#include "identity/accounts/sms_codes.h"
 #include "identity/accounts/staff_invitations.h"
 #include "identity/accounts/staff_sign_in.h"
 #include "platform/crypto/hash.h"
@@ -84,7 +85,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {13, "ALTER TABLE accounts ADD COLUMN email_set_by_staff INTEGER NOT NULL DEFAULT 0;"},
           {14, kEarlierPermitsTable},
           {15, kStaffSignInSchema},
-          {16, kImportedRecordsTable}};
+          {16, kImportedRecordsTable},
+          {17, kSmsCodeSchema}};
 }
 
 }  // namespace
@@ -110,28 +112,30 @@ store_definition identity_store() {
           [](std::filesystem::path const& folder, key_ring const& keys) {
             open_identity_writer(folder / kName, keys.fingerprint);
           },
-      .additive_migrations = {{8, 16,
+      .additive_migrations = {{8, 17,
                                "UPDATE installation SET was_set_up = "
                                "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"},
-                              {9, 16},
-                              {10, 16},
-                              {12, 16},
-                              {13, 16},
-                              {14, 16},
-                              {15, 16}},
+                              {9, 17},
+                              {10, 17},
+                              {12, 17},
+                              {13, 17},
+                              {14, 17},
+                              {15, 17},
+                              {16, 17}},
       .encrypted = std::move(encrypted),
       .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()},
       .expiring = {"invitations", "invoices", "travellers"},
-      .exempt = {{"an account stays until it is erased", {"accounts"}},
-                 {"a few rows for each account, erased with it",
-                  {"clients", "factor_codes", "factors", "last_sign_ins", "linked_accounts",
-                   "notification_channels", "phones"}},
-                 {"deleted after their own expiry time", {"proofs", "sessions", "tokens"}},
-                 {"moved to travellers after a sales peak", {"pending_travellers"}},
-                 {"deleted with their traveller", {"traveller_words"}},
-                 {"keyed hashes as in the journal, written once", {"earlier_permits"}},
-                 {"they keep a repeated import from changing anything", {"imported_records"}},
-                 {"configuration", {"grants", "installation", "roles", "second_factor_roles"}}}};
+      .exempt = {
+          {"an account stays until it is erased", {"accounts"}},
+          {"a few rows for each account, erased with it",
+           {"clients", "factor_codes", "factors", "last_sign_ins", "linked_accounts",
+            "notification_channels", "phones"}},
+          {"deleted after their own expiry time", {"proofs", "sessions", "sms_codes", "tokens"}},
+          {"moved to travellers after a sales peak", {"pending_travellers"}},
+          {"deleted with their traveller", {"traveller_words"}},
+          {"keyed hashes as in the journal, written once", {"earlier_permits"}},
+          {"they keep a repeated import from changing anything", {"imported_records"}},
+          {"configuration", {"grants", "installation", "roles", "second_factor_roles"}}}};
 }
 
 identity_db::identity_db(sql::connection db)

@@ -29,7 +29,8 @@ person_rows::person_rows(sql::connection& db)
                              ") AS known GROUP BY passenger ORDER BY min(created_at), passenger")},
       phone_{db.prepare("SELECT number FROM phones WHERE account = ?")},
       set_phone_{
-          db.prepare("INSERT OR REPLACE INTO phones (account, number, hash) VALUES (?, ?, ?)")},
+          db.prepare("INSERT OR REPLACE INTO phones (account, number, hash, verified_at)"
+                     " VALUES (?, ?, ?, NULL)")},
       erase_phone_{db.prepare("DELETE FROM phones WHERE account = ?")},
       erase_travellers_{db.prepare("DELETE FROM travellers WHERE account = ?")},
       erase_factor_{db.prepare("DELETE FROM factors WHERE account = ?")},

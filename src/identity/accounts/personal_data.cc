@@ -4,11 +4,13 @@
 #include <utility>
 
 #include "identity/accounts/decision.h"
+#include "identity/accounts/phone_accounts.h"
 #include "identity/accounts/phone_number.h"
+#include "identity/accounts/phone_refusals.h"
 #include "identity/accounts/search_keys.h"
 #include "identity/accounts/traveller_ids.h"
-#include "sales/command/refusals.h"
 #include "platform/db/values.h"
+#include "sales/command/refusals.h"
 
 namespace chepiao {
 namespace {
@@ -213,8 +215,12 @@ void personal_data::set_phone(account_id account,
   }
   decide<void>(
       with_.writes,
-      [account, row = std::move(row)](identity_db& db) -> result<void> {
+      [this, account, row = std::move(row)](identity_db& db) -> result<void> {
         if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
+        if (verified_phone_of(db, with_.seals, account) &&
+            !db.contacts.find(account)->confirmed_at) {
+          return refuse(refusal_code::phone_signs_in);
+        }
         row.number.empty() ? db.persons.erase_phone(account) : db.persons.set_phone(account, row);
         return {};
       },

@@ -51,7 +51,8 @@ class personal_data {
   std::optional<traveller> traveller_of(passenger_id) const;
 
   std::optional<std::string> phone_of(account_id) const;
-  // An empty text takes it away. Refusals: invalid_field (phone), as identity's other writes.
+  // An empty text takes it away. Refusals: invalid_field (phone), as identity's other writes;
+  // phone_signs_in if the present number is the only way into the account.
   void set_phone(account_id, std::string_view typed, std::move_only_function<void(result<void>)>);
 
   // The account, its travellers, phone and sessions: also from what the database file had of them.

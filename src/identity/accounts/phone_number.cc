@@ -106,6 +106,22 @@ result<std::string> normal_phone(std::string_view typed, std::string_view countr
   return normal;
 }
 
+std::string country_of_mobile(std::string_view text) {
+  auto const& numbers = *PhoneNumberUtil::GetInstance();
+  auto number = PhoneNumber{};
+  if (numbers.Parse(std::string{text}, "ZZ", &number) != PhoneNumberUtil::NO_PARSING_ERROR)
+    return {};
+  // A range that is newer than the library's data has no type.
+  auto const type = numbers.GetNumberType(number);
+  if (type != PhoneNumberUtil::MOBILE && type != PhoneNumberUtil::FIXED_LINE_OR_MOBILE &&
+      type != PhoneNumberUtil::UNKNOWN) {
+    return {};
+  }
+  auto region = std::string{};
+  numbers.GetRegionCodeForNumber(number, &region);
+  return parse_country(region).value_or("");
+}
+
 std::vector<std::string> possible_phones(std::string_view typed) {
   constexpr auto kDigitsMin = std::size_t{6};
   auto const text = without_separators(typed);

@@ -16,6 +16,10 @@ namespace chepiao {
 result<std::string> normal_phone(std::string_view typed,
                                  std::string_view country = operator_country());
 
+// The country of an E.164 number. Empty if it is unknown, or if the number is of a kind that takes
+// no text messages or costs extra.
+std::string country_of_mobile(std::string_view number);
+
 // Every E.164 number that the text may stand for in a search. A number without a country code may
 // be of any country. Empty for text that is no phone number.
 std::vector<std::string> possible_phones(std::string_view typed);

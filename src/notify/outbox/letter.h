@@ -55,8 +55,9 @@ enum class letter_kind : std::uint8_t {
   compensation_due,       // a late journey can be claimed
   watch_disrupted,        // journey, why: a watch job has no usable train for now
   monthly_invoice,        // to a billing account, with its PDF and XML
+  sms_code,               // code, minutes; only ever to a phone
 };
-constexpr auto kLastLetterKind = letter_kind::monthly_invoice;
+constexpr auto kLastLetterKind = letter_kind::sms_code;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {
@@ -95,7 +96,7 @@ inline constexpr auto kTopicFact = "topic";
 inline constexpr auto kNewsFact = "news";
 
 struct letter {
-  std::string to;  // an address, with or without a name
+  std::string to;  // an email address, with or without a name; or a phone number (sms.h)
   language in = language::zh;
   letter_kind kind{};
   std::map<std::string, std::string> facts = {};

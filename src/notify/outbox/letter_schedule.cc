@@ -12,7 +12,8 @@ constexpr auto kSeatsLast = std::chrono::minutes{30};
 constexpr auto kDayNewsLasts = std::chrono::hours{12};  // a stale delay would mislead
 
 bool has_code(letter_kind kind) {
-  return kind == letter_kind::confirm_email || kind == letter_kind::recover_password;
+  return kind == letter_kind::confirm_email || kind == letter_kind::recover_password ||
+         kind == letter_kind::sms_code;
 }
 
 bool is_of_watch_job(letter_kind kind) {
@@ -29,7 +30,7 @@ bool is_of_the_day(letter_kind kind) {
 bool is_urgent(letter_kind kind) {
   return kind <= letter_kind::new_sign_in || kind == letter_kind::staff_invitation ||
          kind == letter_kind::email_changed || kind == letter_kind::booking_email_changed ||
-         is_of_watch_job(kind);
+         kind == letter_kind::sms_code || is_of_watch_job(kind);
 }
 
 instant worth_until(letter const& about, instant now) {

@@ -198,6 +198,7 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::seats_seen:
     case letter_kind::watch_stopped:
     case letter_kind::watch_disrupted:
+    case letter_kind::sms_code:
     case letter_kind::email_changed:
     case letter_kind::booking_email_changed:
       break;  // template_of has these
@@ -401,6 +402,7 @@ If you did not request it, you can safely ignore this email.)"};
     case letter_kind::seats_seen:
     case letter_kind::watch_stopped:
     case letter_kind::watch_disrupted:
+    case letter_kind::sms_code:
     case letter_kind::email_changed:
     case letter_kind::booking_email_changed:
       break;  // template_of has these
@@ -504,6 +506,8 @@ letter_template template_of(letter_kind kind, language in) {
 @email.watch_disrupted.note
 
 ?[@email.watch_stopped.button]({link}))"};
+    case letter_kind::sms_code:
+      return {"@sms.code", "@sms.code"};
     default:
       return in == language::zh ? in_chinese(kind) : in_english(kind);
   }

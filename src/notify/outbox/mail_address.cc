@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "notify/outbox/sms.h"
 #include "platform/text/ascii.h"
 
 namespace chepiao::outbound {
@@ -51,6 +52,7 @@ std::optional<mail_address> mail_address_in(std::string_view text) {
 }
 
 std::string masked(mail_address const& to) {
+  if (is_phone_number(to.address)) return masked_phone(to.address);
   return to.address.substr(0, 1) + "***" + to.address.substr(to.address.find('@'));
 }
 

@@ -16,7 +16,7 @@ struct mail_address {
 // SMTP or of a header, and for letters beyond ASCII in the address itself.
 std::optional<mail_address> mail_address_in(std::string_view);
 
-// "l***@example.org": for those who look whether letters arrive.
+// "l***@example.org", or a masked phone number: for those who look whether letters arrive.
 std::string masked(mail_address const&);
 // The text with the address masked wherever it stands, in large or small letters: mail servers like
 // to repeat it.

@@ -14,11 +14,13 @@
 #include "notify/outbox/letter_schedule.h"
 #include "notify/outbox/letter_text.h"
 #include "notify/outbox/mail_message.h"
+#include "notify/outbox/sms_dispatch.h"
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sql.h"
+#include "platform/i18n/operator_translations.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/cpu_count.h"
@@ -49,8 +51,12 @@ constexpr auto kRenderingThreadsMax = std::size_t{16};
 
 using on_written = std::move_only_function<void(result<void>)>;
 
+std::optional<mail_address> address_in(std::string const& to) {
+  return is_phone_number(to) ? mail_address{.name = {}, .address = to} : mail_address_in(to);
+}
+
 result<void> check_letter(letter const& about) {
-  if (!mail_address_in(about.to)) {
+  if (!address_in(about.to)) {
     return refuse(refusal_code::invalid_field, "to");
   }
   if (auto missing = missing_fact(about)) {
@@ -66,7 +72,7 @@ result<void> check_letter(letter const& about) {
 }
 
 mail_address recipient_of(letter const& about) {
-  auto to = mail_address_in(about.to);
+  auto to = address_in(about.to);
   if (!to) {  // check_letter accepted it before it was stored
     throw corrupt_bytes{"the recipient is not an email address"};
   }
@@ -131,6 +137,7 @@ struct outbox::impl {
   letter_seal const seal;
   carrier& way;
   clock& time;
+  sms_dispatch texts{time};
   // Before the queue, which wakes it until it is destroyed.
   bell_thread worker{"outbox", {.sleep_max = kSleepLongest}};
   delivery_queue queue;
@@ -275,7 +282,7 @@ void outbox::impl::add(letter about) {
        .give_up_at = worth_until(about, time.now()),
        .content = bytes_of(about),
        .trace = {.to = masked(to), .said = {}, .booking = booking},
-       .lane = is_push ? delivery_lane::direct : delivery_lane::mail,
+       .lane = is_push || is_phone_number(to.address) ? delivery_lane::direct : delivery_lane::mail,
        .goes_first = is_disruption(about.kind) || about.kind == letter_kind::departure_message,
        .topic = topic,
        .news = news});
@@ -307,6 +314,11 @@ void outbox::impl::forget(std::string const& address, instant posted_until) {
 
 delivery outbox::impl::route(letter_row const& row, std::string_view content) {
   auto about = letter_in(content);
+  if (is_phone_number(about.to)) {
+    return texts.route(std::move(about),
+                       options.operator_name ? options.operator_name() : options.from.name,
+                       trace_of(row, seal).said);
+  }
   // A hash of the ciphertext cannot be guessed, and is the same for every attempt.
   auto const head = mail_head{.from = sender.get().value_or(options.from),
                               .to = recipient_of(about),
@@ -354,7 +366,8 @@ void outbox::impl::send(outgoing_email& email, std::vector<mail_attachment> file
   auto const done = std::make_shared<carrier::on_receipt>(std::move(email.done));
   try {
     auto& from = email.head.from;
-    auto const signature = options.operator_name ? options.operator_name() : from.name;
+    auto const signature =
+        options.operator_name ? translated(options.operator_name(), email.head.in) : from.name;
     if (from.name.empty()) {
       from.name = signature;
     }
@@ -400,6 +413,27 @@ void outbox::set_sender(std::optional<mail_address> from) {
 
 bool outbox::sends_email() const {
   return impl_->sender.get().has_value();
+}
+
+void outbox::set_sms(std::shared_ptr<sms_service const> provider) {
+  auto const has_provider = provider != nullptr;
+  impl_->texts.service.set(std::move(provider));
+  if (!has_provider) return;
+  auto const apply = [&self = *impl_] {
+    self.queue.rows().make_all_due(delivery_lane::direct, self.time.now());
+    return result<void>{};
+  };
+  impl_->submit({.apply = apply, .done = [](result<void> const&) {}});
+}
+
+std::shared_ptr<sms_service const> outbox::sms_provider() const {
+  return impl_->texts.service.get();
+}
+
+bool outbox::reaches(std::string_view address) const {
+  if (!is_phone_number(address)) return sends_email() && mail_address_in(address);
+  auto const provider = sms_provider();
+  return provider && provider->accepts(address);
 }
 
 void outbox::use_assets(email_assets assets) {

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "notify/outbox/carrier.h"
@@ -15,6 +16,7 @@
 #include "notify/outbox/letter_rows.h"
 #include "notify/outbox/letter_text.h"
 #include "notify/outbox/mail_address.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/clock.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
@@ -82,6 +84,11 @@ class outbox final : public letter_box {
   // Replaces `from` of the options. Nothing means that there is no mail server.
   void set_sender(std::optional<mail_address>);
   bool sends_email() const override;
+  // Replaces the SMS provider, also for messages that wait. Null means that there is none.
+  void set_sms(std::shared_ptr<sms_service const>);
+  std::shared_ptr<sms_service const> sms_provider() const;
+  // Whether messages go to this email address or phone number now.
+  bool reaches(std::string_view address) const;
 
   // Further refusal: invalid_field, naming "to" when that is no address, or the fact that is
   // missing.

@@ -2,34 +2,23 @@
 #include <array>
 #include <chrono>
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "notify/push/aliyun_rpc.h"
 #include "notify/push/kind.h"
 #include "notify/push/utf16_length.h"
-#include "platform/crypto/legacy_hash.h"
 #include "platform/i18n/translator.h"
 #include "platform/text/ascii.h"
-#include "platform/text/base64url.h"
-#include "platform/text/byte_view.h"
-#include "platform/text/form.h"
-#include "platform/text/hex.h"
 #include "platform/text/typed_text.h"
 
 // A call that reads a template aloud: https://help.aliyun.com/zh/vms/developer-reference/
-// api-dyvmsapi-2017-05-25-singlecallbytts. Signed as RPC requests are:
-// https://help.aliyun.com/zh/sdk/product-overview/rpc-mechanism
+// api-dyvmsapi-2017-05-25-singlecallbytts.
 
 namespace chepiao::channels {
 namespace {
 
 // Characters of all template variables together; a single variable has no limit of its own.
 constexpr auto kTtsParamMax = std::size_t{249};
-
-// Sorted by name, as it is signed and sent.
-std::string form_of(values const& fields) {
-  return to_form({fields.begin(), fields.end()});
-}
 
 // Aliyun refuses a call with a URL in a variable, and nobody could note one down anyway.
 std::string without_urls(std::string text, std::string_view replacement) {
@@ -94,23 +83,8 @@ std::string aliyun_phone_number(std::string_view written) {
   return number;
 }
 
-std::string nonce(rng& chance) {
-  auto bytes = std::array<std::byte, 16>{};
-  chance.fill(bytes);
-  return to_hex(bytes);
-}
-
 std::vector<outbound::call> to_aliyun_voice(message const& m, values const& with, tools const& by) {
   auto fields = values{{"Action", "SingleCallByTts"},
-                       {"Version", "2017-05-25"},
-                       {"RegionId", "cn-hangzhou"},
-                       {"Format", "JSON"},
-                       {"AccessKeyId", with.at("access_key_id")},
-                       {"SignatureMethod", "HMAC-SHA1"},
-                       {"SignatureVersion", "1.0"},
-                       {"SignatureNonce", nonce(by.chance)},
-                       {"Timestamp", fmt::format("{:%Y-%m-%dT%H:%M:%SZ}",
-                                                 std::chrono::floor<seconds>(by.time.now()))},
                        {"CalledNumber", with.at("phone")},
                        {"TtsCode", with.at("template")}};
   if (auto const names = value_or(with, "parameters", ""); !names.empty()) {
@@ -119,12 +93,10 @@ std::vector<outbound::call> to_aliyun_voice(message const& m, values const& with
   if (auto const shown = value_or(with, "shown", ""); !shown.empty()) {
     fields["CalledShowNumber"] = shown;
   }
-  fields["Signature"] = to_base64(hmac_sha1(bytes_of(with.at("access_key_secret") + "&"),
-                                            bytes_of("POST&%2F&" + escaped(form_of(fields)))));
-  return {{.method = "POST",
-           .url = base_url(with, "https://dyvmsapi.aliyuncs.com") + "/",
-           .headers = {{"Content-Type", "application/x-www-form-urlencoded"}},
-           .body = form_of(fields)}};
+  return {aliyun_rpc_call({.url = base_url(with, "https://dyvmsapi.aliyuncs.com"),
+                           .access_key_id = with.at("access_key_id"),
+                           .access_key_secret = with.at("access_key_secret")},
+                          std::move(fields), by.time.now(), by.chance)};
 }
 
 }  // namespace

@@ -77,9 +77,11 @@ response serve(asset const& file, request const& asked, std::string_view strict_
   }
   if (file.mime.starts_with("text/html")) {
     // The gate's barcode decoder is WebAssembly, and the counter prints a PDF from a frame.
-    auto const* const extra = file.path == "/console.html"
-                                  ? "; script-src 'self' 'wasm-unsafe-eval'; frame-src blob:"
-                                  : "";
+    // WeChat's built-in browser connects its payment bridge through frames with its own schemes.
+    auto const* const extra =
+        file.path == "/console.html" ? "; script-src 'self' 'wasm-unsafe-eval'; frame-src blob:"
+        : file.path == "/index.html" ? "; frame-src 'self' weixin: weixinping: weixinpreinject:"
+                                     : "";
     answer.headers.emplace_back("Content-Security-Policy", strict_policy.empty()
                                                                ? std::string{kPolicy} + extra
                                                                : std::string{strict_policy});

@@ -3,16 +3,15 @@
 #include <algorithm>
 #include <cstdint>
 #include <stdexcept>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
-#include <unicode/uchar.h>
-#include <unicode/uscript.h>
 
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/operator_translations.h"
 #include "platform/i18n/operator_wording.h"
 #include "platform/text/scan.h"
-#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -46,14 +45,6 @@ std::string unfilled_text(translator const& reader, std::string_view key, text_m
   throw std::out_of_range{fmt::format("no text {} in {}", key, language_code(reader.in))};
 }
 
-bool is_in_latin_script(std::string_view text) {
-  while (auto const next = take_code_point(text)) {
-    auto const c = static_cast<UChar32>(*next);
-    if (u_isalpha(c) && !uscript_hasScript(c, USCRIPT_LATIN)) return false;
-  }
-  return true;
-}
-
 }  // namespace
 
 std::string translator::operator()(std::string_view key, text_map const& values) const {
@@ -68,21 +59,16 @@ std::optional<std::string> translator::if_complete(std::string_view key,
   return fill_placeholders(text, values);
 }
 
-// Timetables and orders hold copies of the built-in names, so these are known by their text.
 std::string translator::name(std::string const& chinese, std::string const& english) const {
-  constexpr auto kPart = std::string_view{"names."};
-  auto const& stored = in == language::zh ? chinese : english;
-  auto const& texts = built_in_texts(in == language::zh ? language::zh : language::en);
-  for (auto at = texts.lower_bound(kPart); at != texts.end() && at->first.starts_with(kPart);
-       ++at) {
-    if (at->second == stored) return (*this)(at->first);
-  }
-  return stored;
+  auto const source = source_text(chinese, english);
+  if (auto own = translation_of(source, in)) return *std::move(own);
+  auto const stored = in == language::zh && !chinese.empty() ? chinese : source;
+  return built_in_name_in(stored, in).value_or(std::string{stored});
 }
 
 std::string translator::place(std::string_view local, std::string_view english) const {
-  auto const is_local = in == language::zh || (in != language::en && is_in_latin_script(local));
-  return std::string{is_local || english.empty() ? local : english};
+  return translation_of(source_text(local, english), in)
+      .value_or(std::string{untranslated_place(local, english, in)});
 }
 
 std::string translator::reason(refusal_id code) const {

@@ -107,6 +107,10 @@ outbound::letter booking_email(booking_update const& update,
   if (order.is_test) {
     out.facts[outbound::kTestFact] = "true";
   }
+  if (outbound::is_phone_number(to.address)) {
+    out.facts.merge(booking_mail::sms_facts({update, schedule, buyers, to.speaks}));
+    return out;
+  }
   // The PDF of a gift card has its code.
   auto const is_secret =
       order.card && order.card->terms.kind == product_kind::gift_card && !buyers.voucher_code;

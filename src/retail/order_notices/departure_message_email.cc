@@ -5,6 +5,7 @@
 
 #include "catalog/timetable/lines.h"
 #include "catalog/timetable/service_mode.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
@@ -43,6 +44,11 @@ outbound::letter departure_message_email(identity const& accounts,
   content.blocks.push_back({outbound::block_style::button, t("message.button"), link.address});
   auto out = outbound::letter{
       .to = to.address, .in = to.speaks, .kind = kKind, .content = std::move(content)};
+  if (outbound::is_phone_number(to.address)) {  // a text message has only the subject and the link
+    auto values = journey;
+    values["text"] = out.facts[outbound::kHeadlineFact] = visible_text(text);
+    out.content = {.subject = t("sms.message", values), .blocks = {out.content->blocks.back()}};
+  }
   keep_in_order(out, update);
   if (link.has_token) out.facts[outbound::kOrderLinkFact] = link.address;
   if (first.is_test) out.facts[outbound::kTestFact] = "true";

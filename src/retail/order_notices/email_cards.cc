@@ -1,6 +1,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/i18n/operator_translations.h"
 #include "retail/order_notices/email_draft.h"
 
 // Passes, gift cards and credit in emails. A voucher's code is never in a subject, which mail
@@ -36,7 +37,7 @@ std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pas
 
 headline card_headline(draft const& d, order_news const& news, card_terms const& card) {
   auto const values = text_map{{"name", d.words().name(card.name)},
-                               {"operator", d.schedule.name},
+                               {"operator", translated(d.schedule.name, d.in)},
                                {"reference", d.reference()}};
   auto const say = [&](char const* of_pass, char const* of_gift_card) {
     return d.say(card.kind == product_kind::pass ? of_pass : of_gift_card, values);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -8,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/service_mode.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/translator.h"
@@ -73,6 +75,8 @@ void add_credit(draft&);
 
 // The greeting, the subject and what happened.
 void add_news(draft&);
+// The subject in parts, for the template of a text message.
+std::map<std::string, std::string> sms_facts(draft const&);
 // What is wrong with each journey, and its remedies. True if the buyer has to choose one.
 bool add_options(draft&);
 // The current journeys, or what a waitlist request is for.

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "catalog/timetable/lines.h"
-#include "catalog/timetable/station_places.h"
 #include "platform/i18n/map_link.h"
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
+#include "sales/journeys/boarding_point.h"
 #include "sales/offer/extra_seats.h"
 
 namespace chepiao::booking_mail {
@@ -120,7 +120,7 @@ void add_boarding_rows(draft const& d, leg_facts const& leg, email_block& card) 
   if (auto const* const carrier = carrier_of(d.schedule, leg.departure.service)) {
     card.rows.push_back({d.say("email.itinerary.carrier"), carrier->name});
   }
-  if (auto place = boarding_point_text(d.schedule, leg.from.station.id); !place.empty()) {
+  if (auto place = boarding_point_in(d.schedule, leg.from.station.id, d.in); !place.empty()) {
     card.rows.push_back({d.say("email.itinerary.boarding_point"), std::move(place)});
   }
   if (auto const* const stop = d.schedule.find(leg.from.station.id);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "platform/i18n/operator_translations.h"
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 
@@ -23,9 +24,9 @@ headline ticket_headline(draft const& d, order_news const& news) {
     return {d.say("email.subject.changed"),
             d.say("email.news.changed", {{"reference", d.reference()}})};
   }
-  return {
-      d.say("email.subject.confirmed"),
-      d.say("email.news.confirmed", {{"operator", d.schedule.name}, {"reference", d.reference()}})};
+  return {d.say("email.subject.confirmed"),
+          d.say("email.news.confirmed",
+                {{"operator", translated(d.schedule.name, d.in)}, {"reference", d.reference()}})};
 }
 
 headline waitlist_headline(draft const& d, order_news const& news) {
@@ -108,7 +109,7 @@ bool ended_with_its_departure(order_view const& order) {
 bool any_route(booking_update const& update, order_news const& news, auto const& matches) {
   auto const& routes = update.order(news.order).routes;
   for (auto i = std::size_t{0}; i < routes.size(); ++i) {
-    if ((news.tickets >> i & 1U) != 0 && matches(routes[i])) {
+    if (news.tickets.has(i) && matches(routes[i])) {
       return true;
     }
   }
@@ -182,7 +183,7 @@ headline train_headline(draft const& d, order_news const& news) {
 bool ends_only_pass_rides(booking_update const& update, order_news const& news) {
   auto const& tickets = update.order(news.order).tickets;
   for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
-    if ((news.tickets >> i & 1U) != 0 && !tickets[i].offer->pass) {
+    if (news.tickets.has(i) && !tickets[i].offer->pass) {
       return false;
     }
   }
@@ -227,7 +228,7 @@ headline unticketed_end_headline(draft const& d, order_news const& news) {
 }
 
 headline import_headline(draft const& d, order_id order) {
-  auto const values = text_map{{"operator", d.schedule.name},
+  auto const values = text_map{{"operator", translated(d.schedule.name, d.in)},
                                {"former", d.buyers.former_reference(order)},
                                {"reference", d.reference()}};
   return {d.say("email.subject.imported", values), d.say("email.news.imported", values)};
@@ -302,6 +303,7 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::watch_disrupted:
     case letter_kind::report:
     case letter_kind::monthly_invoice:
+    case letter_kind::sms_code:
     case letter_kind::agency_notice:
     case letter_kind::staff_invitation:
     case letter_kind::departure_message:
@@ -310,7 +312,7 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::booking_email_changed:
       break;
   }
-  return news.tickets == 0 ? waitlist_headline(d, news) : train_headline(d, news);
+  return news.tickets.empty() ? waitlist_headline(d, news) : train_headline(d, news);
 }
 
 // The trains that the news of this kind is about, each once, by departure.
@@ -327,7 +329,7 @@ std::vector<ticket_route> trains_in(booking_update const& update, letter_kind ki
     }
     auto const& order = update.order(news.order);
     for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
-      if ((news.tickets >> i & 1U) != 0) {
+      if (news.tickets.has(i)) {
         add(order.routes[i]);
       }
     }
@@ -347,7 +349,7 @@ std::string only_for(draft const& d, letter_kind kind, leg_facts const& train) {
     auto const& order = d.update.order(news.order);
     for (auto i = std::size_t{0}; news.kind == kind && i < order.routes.size(); ++i) {
       auto const who = order.tickets.at(i).passenger;
-      if ((news.tickets >> i & 1U) != 0 && order.routes[i].current() == train &&
+      if (news.tickets.has(i) && order.routes[i].current() == train &&
           std::ranges::find(people, who) == people.end()) {
         people.push_back(who);
       }
@@ -411,6 +413,15 @@ std::string key_fact(draft const& d, letter_kind kind, ticket_route const& route
 }
 
 }  // namespace
+
+std::map<std::string, std::string> sms_facts(draft const& d) {
+  auto const& first = d.update.news.front();
+  auto const named = trains_in(d.update, first.kind);
+  auto const headline = headline_for(d, first).subject;
+  if (named.empty()) return {{outbound::kHeadlineFact, headline}};
+  return {{outbound::kHeadlineFact, headline + late_start_of(d, first, named.front()).delay},
+          {outbound::kJourneyFact, local_journey(d.schedule, named.front().current(), d.in)}};
+}
 
 void add_news(draft& d) {
   auto const& first = d.update.news.front();

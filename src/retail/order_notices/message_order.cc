@@ -1,4 +1,7 @@
 #include "retail/order_notices/message_order.h"
+#include "notify/outbox/letter_text.h"
+#include "notify/outbox/sms.h"
+#include "platform/base/order_reference.h"
 
 #include <optional>
 #include <string>
@@ -34,12 +37,16 @@ std::string topic_of_booking(order_id first_order) {
 void keep_in_order(outbound::letter& message, booking_update const& update) {
   message.facts[outbound::kTopicFact] =
       topic_of_booking(update.readers_booking().orders.front().order);
+  if (outbound::is_phone_number(message.to)) {  // its template leads to the reader's booking
+    message.facts[outbound::kReferenceFact] =
+        to_text(reference_of(update.readers_booking().orders.front().order));
+  }
   auto states = std::string{};
   for (auto const& each : update.news) {
     auto const state = reported_state(each.kind);
     if (!state || !each.departure) return;
     states += fmt::format("{} {} {} {} {}\n", *state, std::to_underlying(each.departure->service),
-                          to_text(each.departure->day), to_text(each.order), each.tickets);
+                          to_text(each.departure->day), to_text(each.order), each.tickets.text());
   }
   message.facts[outbound::kNewsFact] = std::move(states);
 }

@@ -42,19 +42,19 @@ constexpr auto kJournalBytesAtOnce = std::size_t{256} << 10U;
 
 // False if the tickets whose train changed are gone by now, or the waitlist request is.
 bool is_still_affected(order_news const& news, stored_order const& order) {
-  if (news.tickets == 0) {
+  if (news.tickets.empty()) {
     return order.status == order_status::paid;
   }
   return (order.status == order_status::reserved || order.status == order_status::ticketed) &&
-         (news.tickets & ~order.refunded) != 0;
+         (news.tickets & ~order.refunded).any();
 }
 
 // Bit i: ticket i has lost its place or its train, so that times and platforms mean nothing to it.
-std::uint64_t untravellable_tickets(stored_order const& order) {
-  auto out = std::uint64_t{0};
+ticket_mask untravellable_tickets(stored_order const& order) {
+  auto out = ticket_mask{};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     if (order.tickets[i].place == ticket_place::none || order.routes.at(i).status.cancelled) {
-      out |= std::uint64_t{1} << i;
+      out.add(i);
     }
   }
   return out;
@@ -65,6 +65,14 @@ bool is_about_guest_hold(letter const& message, booking_update const& update) {
   return outbound::is_train_change(message.kind) &&
          message.facts.contains(outbound::kOrderLinkFact) &&
          update.first_order().status == order_status::reserved;
+}
+
+// Anybody can hold seats for a stranger's number, so a guest is texted only after paying.
+bool is_text_to_unpaid_guest(letter const& message, booking_update const& update) {
+  return outbound::is_phone_number(message.to) &&
+         message.facts.contains(outbound::kOrderLinkFact) &&
+         message.kind != letter_kind::money_returned &&
+         message.kind != letter_kind::refund_failed && !was_ticketed(update.first_order().status);
 }
 
 // The job may not have stored this order yet.
@@ -200,7 +208,7 @@ row_of_news order_letters::impl::news_of(std::uint64_t seq,
   auto row = row_of_news{.seq = seq, .records = {}};
   for (auto const& each : records) {
     auto news = news_in(each);
-    if (!with.box.sends_email()) {
+    if (!with.box.sends_email() && !with.box.sms_provider()) {
       std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
     }
     if (!news.empty()) {
@@ -242,7 +250,7 @@ std::optional<std::vector<letter>> order_letters::impl::write(
     for (auto const& to : recipients) {
       auto message = to.is_channel ? push_message(update, catalog->schedule(), to)
                                    : booking_email(update, catalog->schedule(), with.buyers, to);
-      if (!is_about_guest_hold(message, update)) {
+      if (!is_about_guest_hold(message, update) && !is_text_to_unpaid_guest(message, update)) {
         keep_in_order(message, update);
         out.push_back(std::move(message));
       }

@@ -38,7 +38,7 @@ class reader_of_news {
   void operator()(order_reserved const& e) {
     if (e.replaces && e.replaces->is_split) {
       auto const before = std::ranges::count(e.tickets, 0, &held_ticket::leg);
-      moved_ = ~std::uint64_t{0} << before;
+      moved_ = ~ticket_mask::first(static_cast<std::size_t>(before));
     }
     if (auto const job = job_of_order(e.order)) {
       news_.push_back({.kind = letter_kind::seats_held, .order = e.order, .job = job});
@@ -90,14 +90,14 @@ class reader_of_news {
   void operator()(fee_returned const& e) {
     news_.push_back({.kind = letter_kind::order_refunded,
                      .order = e.order,
-                     .tickets = 0,
+                     .tickets = {},
                      .amount = e.amount,
                      .fee = minor_units{} - e.amount});
   }
   void operator()(tickets_compensated const& e) {
     news_.push_back({.kind = letter_kind::order_refunded,
                      .order = e.order,
-                     .tickets = 0,
+                     .tickets = {},
                      .amount = e.amount(),
                      .credit = e.voucher,
                      .is_compensation = true});
@@ -128,7 +128,7 @@ class reader_of_news {
       if (each.is_reseated()) {
         news_.push_back({.kind = letter_kind::schedule_changed,
                          .order = each.order,
-                         .tickets = std::uint64_t{1} << each.ticket,
+                         .tickets = ticket_bit(each.ticket),
                          .former_seats = {{each.ticket, each.former_coach, each.former_label}},
                          .is_swap = true});
       }
@@ -175,7 +175,7 @@ class reader_of_news {
   std::vector<order_news> news_;
   bool is_silent_ = false;  // the order is imported, and its buyer is not to be told
   std::optional<departure_id> departure_;
-  std::uint64_t moved_ = ~std::uint64_t{0};  // of a split, only the rest of the ride is news
+  ticket_mask moved_ = ticket_mask::all();  // of a split, only the rest of the ride is news
   std::map<order_id, std::vector<former_seat>> former_seats_;
 };
 

@@ -23,10 +23,10 @@ struct former_seat {
 // Something of an order that its buyer wants to hear of.
 struct order_news {
   outbound::letter_kind kind{};
-  order_id order;                             // none when `payment` tells it
-  std::optional<payment_id> payment = {};     // that came too late, or whose refund failed
-  std::uint64_t tickets = ~std::uint64_t{0};  // bit i: it is about ticket i
-  minor_units amount{};                       // what goes back
+  order_id order;                            // none when `payment` tells it
+  std::optional<payment_id> payment = {};    // that came too late, or whose refund failed
+  ticket_mask tickets = ticket_mask::all();  // that it is about
+  minor_units amount{};                      // what goes back
   minor_units fee{};
   std::optional<watch_id> job = {};            // that ordered it, if there is such a job
   std::optional<departure_id> departure = {};  // whose status or cancellation it follows from
@@ -52,7 +52,7 @@ struct order_news {
   }
   // Goodwill or compensation, which is a refund of no ticket.
   bool is_fee_return() const {
-    return kind == outbound::letter_kind::order_refunded && tickets == 0;
+    return kind == outbound::letter_kind::order_refunded && tickets.empty();
   }
   bool is_refund() const {
     return kind == outbound::letter_kind::order_refunded ||

@@ -14,11 +14,11 @@ namespace {
 
 // The legs of these tickets as they run now; without tickets, waitlisted_leg().
 std::vector<leg_facts> legs_of(order_view const& order,
-                               std::uint64_t tickets,
+                               ticket_mask tickets,
                                std::optional<departure_id> departure = {}) {
   auto out = std::vector<leg_facts>{};
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
-    if ((tickets >> i & 1U) != 0) {
+    if (tickets.has(i)) {
       out.push_back(order.routes[i].current());
     }
   }
@@ -71,7 +71,7 @@ leg_facts waitlisted_leg(std::span<waiting_wish const> choices,
 
 std::string journey_of(timetable const& schedule,
                        order_view const& order,
-                       std::uint64_t tickets,
+                       ticket_mask tickets,
                        outbound::language language,
                        std::optional<departure_id> departure) {
   auto legs = std::vector<std::string>{};
@@ -85,7 +85,7 @@ std::string journey_of(timetable const& schedule,
 }
 
 std::string deadline_of(timetable const& schedule, order_view const& order, language in) {
-  auto const legs = legs_of(order, ~std::uint64_t{0});
+  auto const legs = legs_of(order, ticket_mask::all());
   auto const until = order.expires_at;
   return numeric_time(until,
                       legs.empty() || legs.front().numbers.empty()

@@ -23,7 +23,7 @@ leg_facts waitlisted_leg(std::span<waiting_wish const>, std::optional<departure_
 // Where and when these tickets lead, a leg after the other; without any yet, waitlisted_leg().
 std::string journey_of(timetable const&,
                        order_view const&,
-                       std::uint64_t tickets,
+                       ticket_mask tickets,
                        outbound::language,
                        std::optional<departure_id> = {});
 

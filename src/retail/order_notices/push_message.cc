@@ -80,14 +80,14 @@ void add_train_change(fact_lists& facts,
                       timetable const& schedule,
                       letter_kind kind,
                       order_view const& order,
-                      std::uint64_t tickets,
+                      ticket_mask tickets,
                       outbound::language language) {
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const& route = order.routes.at(i);
     // An order gets one message for a catalog version, however many of its trains changed.
     auto const is_meant =
-        (tickets >> i & 1U) != 0 || (kind == letter_kind::schedule_changed && route.changed);
-    if (!is_meant || (order.refunded >> i & 1U) != 0) {
+        tickets.has(i) || (kind == letter_kind::schedule_changed && route.changed);
+    if (!is_meant || order.refunded.has(i)) {
       continue;
     }
     facts.add("journey", journey_of(schedule, route.current(), language));

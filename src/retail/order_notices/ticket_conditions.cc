@@ -20,8 +20,7 @@ std::string proof_note(tariff const& prices, held_ticket const& ticket, language
   if (type == nullptr) {
     return {};
   }
-  auto const in_chinese = type->proof_en.empty() || (in == language::zh && !type->proof_zh.empty());
-  auto const& proof = in_chinese ? type->proof_zh : type->proof_en;
+  auto const proof = translator{in}.name(type->proof_zh, type->proof_en);
   return proof.empty() ? "" : translator{in}("ticket.condition.proof", {{"proof", proof}});
 }
 

@@ -36,6 +36,11 @@ constexpr auto kKnownErrors = std::to_array<std::pair<std::string_view, failure_
     {"APPID_MCHID_NOT_MATCH", failure_reason::configuration},
     {"MCH_NOT_EXISTS", failure_reason::configuration},
     {"NOT_ENOUGH", failure_reason::insufficient_funds},
+    // WeChat's web authorization
+    {"errcode 40001", failure_reason::credentials},
+    {"errcode 40013", failure_reason::credentials},
+    {"errcode 40125", failure_reason::credentials},
+    {"errcode 48001", failure_reason::not_permitted},
     // Our own check of a response's signature
     {"is not signed", failure_reason::untrusted_response},
     {"does not verify", failure_reason::untrusted_response},

@@ -23,6 +23,13 @@ class monitored_provider final : public provider {
   void create(charge const& c, buyer const& who, told<way_to_pay> done) override {
     inner_->create(c, who, recording("payment", std::move(done)));
   }
+  bool has_sheet() const override { return inner_->has_sheet(); }
+  authorization_request authorize(charge const& c) const override { return inner_->authorize(c); }
+  void create_sheet(charge const& c,
+                    std::string_view code,
+                    told<std::optional<payment_sheet>> done) override {
+    inner_->create_sheet(c, code, recording("payment in WeChat", std::move(done)));
+  }
   void query(charge const& c, told<standing> done) override {
     inner_->query(c, recording("query", std::move(done)));
   }

@@ -46,6 +46,11 @@ bool payment_counter::takes(payment_method method, currency money) const {
          (method == payment_method::sandbox && now.play == sandbox::open);
 }
 
+bool payment_counter::takes_wechat_jsapi(currency money) const {
+  auto const provider = find(payment::brand::wechat_pay);
+  return provider && provider->has_sheet() && takes(payment_method::wechat_pay, money);
+}
+
 std::vector<payment_method> payment_counter::methods(currency money) const {
   using enum payment_method;
   auto out = std::vector<payment_method>{};

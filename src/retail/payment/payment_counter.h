@@ -44,6 +44,8 @@ class payment_counter {
   // Best first, for who pays in this currency.
   std::vector<payment_method> methods(currency) const;
   bool takes(payment_method, currency) const;
+  // Whether buyers can pay inside WeChat.
+  bool takes_wechat_jsapi(currency) const;
   // Whether one of the methods gives tickets without money.
   bool is_in_test_mode(currency) const;
 

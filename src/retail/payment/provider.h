@@ -66,6 +66,22 @@ struct way_to_pay {
   std::string text;
 };
 
+// Inside the provider's own application (WeChat), the buyer first visits `url`, which returns to
+// the order's page with a one-time code and this state.
+struct authorization_request {
+  std::string url;
+  std::string state;  // only we can compute it, and it differs for each payment
+};
+
+// The signed parameters with which a page opens the application's payment sheet.
+struct payment_sheet {
+  std::string app_id;
+  std::string timestamp;
+  std::string nonce;
+  std::string package;
+  std::string signature;
+};
+
 struct money_seen {
   minor_units amount{};
   currency money;
@@ -186,6 +202,15 @@ class provider {
   virtual bool is_in_test_mode() const { return false; }
   // Twice for the same charge: the same payment. The device may be another one.
   virtual void create(charge const&, buyer const&, told<way_to_pay>) = 0;
+  // Whether buyers can pay inside the provider's application. If so, the next two replace create().
+  virtual bool has_sheet() const { return false; }
+  virtual authorization_request authorize(charge const&) const { return {}; }
+  // Nothing if the code is wrong, used or too old.
+  virtual void create_sheet(charge const&,
+                            std::string_view /*code*/,
+                            told<std::optional<payment_sheet>> done) {
+    done(std::nullopt);
+  }
   virtual void query(charge const&, told<standing>) = 0;
   // Closes what is open; tells how it stands then, which may be paid.
   virtual void close(charge const&, told<standing>) = 0;

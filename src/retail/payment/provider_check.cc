@@ -80,6 +80,15 @@ std::vector<service_failure> check_provider(
       out.push_back(*std::move(failure));
     }
   }
+  // A payment needs a buyer's code, but a made-up code is enough to have a wrong secret refused.
+  auto const error = wait_for_error<std::optional<payment_sheet>>(
+      [&](auto done) { tested.create_sheet({}, "check", std::move(done)); });
+  if (error) {
+    out.push_back({.service = name_of(by),
+                   .operation = "payment in WeChat",
+                   .reason = reason_of(*error),
+                   .message = redacted(error->said)});
+  }
   return out;
 }
 

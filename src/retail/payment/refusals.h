@@ -21,6 +21,9 @@ inline constexpr auto kPayment = std::to_array<refusal_row>({
      "The provider may have accepted this refund. Check in its dashboard first"},
     {"refund_held", 409, "这笔支付还有争议或更早的退款未结束，暂不能人工退款",
      "This refund must wait until the payment's dispute or earlier refund has ended"},
+    {"wechat_authorization_invalid", 422, "微信授权已失效，未扣款。请重新支付",
+     "The WeChat authorization is no longer valid, and you have not been charged. Please pay "
+     "again"},
 });
 
 inline constexpr auto notice_invalid = refusal_id{kPayment, "notice_invalid"};
@@ -30,5 +33,7 @@ inline constexpr auto too_many_top_ups = refusal_id{kPayment, "too_many_top_ups"
 inline constexpr auto refund_under_way = refusal_id{kPayment, "refund_under_way"};
 inline constexpr auto refund_outcome_unknown = refusal_id{kPayment, "refund_outcome_unknown"};
 inline constexpr auto refund_held = refusal_id{kPayment, "refund_held"};
+inline constexpr auto wechat_authorization_invalid =
+    refusal_id{kPayment, "wechat_authorization_invalid"};
 
 }  // namespace chepiao::refusal_code

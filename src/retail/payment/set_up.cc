@@ -131,7 +131,7 @@ alipay_settings read_alipay(toml_reader const& e, io& files) {
 
 wechat_settings read_wechat(toml_reader const& e, io& files) {
   e.allow_keys({"app_id", "merchant_id", "serial", "private_key", "api_key", "public_key",
-                "public_key_id", "address"});
+                "public_key_id", "address", "app_secret", "authorize_url", "token_url"});
   auto made =
       wechat_settings{.app_id = e.required_text("app_id"),
                       .merchant_id = e.required_text("merchant_id"),
@@ -143,6 +143,12 @@ wechat_settings read_wechat(toml_reader const& e, io& files) {
   if (made.api_key.size() != 32) {
     e.fail("api_key has 32 bytes");
   }
+  if (e.has("app_secret")) {
+    made.app_secret = read_named_file(e, "app_secret", files);
+    if (made.app_secret.empty()) e.fail("app_secret is empty");
+  }
+  made.authorize_url = non_empty_or(e, "authorize_url", made.authorize_url);
+  made.token_url = non_empty_or(e, "token_url", made.token_url);
   if (e.has("public_key")) {
     made.theirs.emplace(e.required_text("public_key_id"),
                         read_key<checking_key>(e, "public_key", files));

@@ -25,6 +25,12 @@ std::int64_t wechat_timestamp(instant t) {
   return std::chrono::duration_cast<seconds>(t.time_since_epoch()).count();
 }
 
+std::string wechat_nonce(rng& random) {
+  auto bytes = std::array<std::byte, 16>{};
+  random.fill(bytes);
+  return to_hex(bytes);
+}
+
 wechat_response parse_wechat_response(outbound::answer const& answer) {
   return {.status = answer.status,
           .body = parse_object(answer.body).value_or(boost::json::object{})};
@@ -56,9 +62,7 @@ wechat_api::wechat_api(wechat_settings const& settings,
 outbound::call wechat_api::signed_call(std::string_view method,
                                        std::string_view target,
                                        std::string body) const {
-  auto bytes = std::array<std::byte, 16>{};
-  random_.fill(bytes);
-  auto const nonce = to_hex(bytes);
+  auto const nonce = wechat_nonce(random_);
   auto const now = wechat_timestamp(time_.now());
   auto const signature =
       settings_.ours.sign(fmt::format("{}\n{}\n{}\n{}\n{}\n", method, target, now, nonce, body));
@@ -79,6 +83,18 @@ outbound::call wechat_api::signed_call(std::string_view method,
     }
   }
   return call;
+}
+
+// https://pay.weixin.qq.com/doc/v3/merchant/4012791857
+payment_sheet wechat_api::signed_sheet(std::string_view prepay_id) const {
+  auto out = payment_sheet{.app_id = settings_.app_id,
+                           .timestamp = std::to_string(wechat_timestamp(time_.now())),
+                           .nonce = wechat_nonce(random_),
+                           .package = "prepay_id=" + std::string{prepay_id},
+                           .signature = {}};
+  out.signature = settings_.ours.sign(
+      fmt::format("{}\n{}\n{}\n{}\n", out.app_id, out.timestamp, out.nonce, out.package));
+  return out;
 }
 
 void wechat_api::request(std::string_view method,

@@ -28,6 +28,10 @@ struct wechat_settings {
   std::string api_key;                         // "APIv3", 32 bytes
   std::map<std::string, checking_key> theirs;  // by serial, besides the downloaded certificates
   std::string address = "https://api.mch.weixin.qq.com";
+  // Of the service account `app_id`. Empty: buyers cannot pay inside WeChat.
+  std::string app_secret = {};
+  std::string authorize_url = "https://open.weixin.qq.com/connect/oauth2/authorize";
+  std::string token_url = "https://api.weixin.qq.com/sns/oauth2/access_token";
 };
 
 // A response of WeChat Pay. A successful one has been verified.
@@ -56,6 +60,8 @@ class wechat_api {
   outbound::call signed_call(std::string_view method,
                              std::string_view target,
                              std::string body) const;
+
+  payment_sheet signed_sheet(std::string_view prepay_id) const;
 
   // An unknown certificate starts a download, so that the repeated notification is accepted.
   bool is_genuine(incoming const& notification);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <boost/algorithm/string/replace.hpp>
 
 #include "platform/text/form.h"
 #include "platform/text/json_members.h"
@@ -11,6 +12,7 @@
 #include "retail/payment/refusals.h"
 #include "retail/payment/troubles.h"
 #include "retail/payment/wechat_cipher.h"
+#include "retail/payment/wechat_oauth.h"
 
 namespace chepiao::payment {
 namespace {
@@ -73,17 +75,20 @@ void wechat_pay::renew_keys() {
   api_.download_certificates();
 }
 
+json::object wechat_pay::transaction_of(charge const& c) const {
+  return {{"appid", settings_.app_id},
+          {"mchid", settings_.merchant_id},
+          {"description", front_.subject(c)},
+          {"out_trade_no", to_text(c.id)},
+          {"time_expire", to_rfc3339(last_moment(c), kBeijing)},
+          {"notify_url", front_.notices(brand::wechat_pay)},
+          {"amount", json::object{{"total", count(c.amount)}, {"currency", c.money.text()}}}};
+}
+
 // https://pay.weixin.qq.com/doc/v3/merchant/4012791877 and .../4012791834
 void wechat_pay::create(charge const& c, buyer const& who, told<way_to_pay> tell) {
   auto const on_phone = who.on == buyer::device::phone;
-  auto what = json::object{
-      {"appid", settings_.app_id},
-      {"mchid", settings_.merchant_id},
-      {"description", front_.subject(c)},
-      {"out_trade_no", to_text(c.id)},
-      {"time_expire", to_rfc3339(last_moment(c), kBeijing)},
-      {"notify_url", front_.notices(brand::wechat_pay)},
-      {"amount", json::object{{"total", count(c.amount)}, {"currency", c.money.text()}}}};
+  auto what = transaction_of(c);
   if (on_phone) {
     what["scene_info"] =
         json::object{{"payer_client_ip", who.address}, {"h5_info", json::object{{"type", "Wap"}}}};
@@ -99,6 +104,41 @@ void wechat_pay::create(charge const& c, buyer const& who, told<way_to_pay> tell
                  where += on_phone ? "&redirect_url=" + escaped(back) : "";
                  tell(way_to_pay{on_phone ? form::page : form::qr_text, std::move(where)});
                });
+}
+
+authorization_request wechat_pay::authorize(charge const& c) const {
+  return wechat_authorization(settings_, c.id, front_.return_page(c));
+}
+
+void wechat_pay::create_sheet(charge const& c,
+                              std::string_view code,
+                              told<std::optional<payment_sheet>> done) {
+  if (!has_sheet()) return done(std::nullopt);
+  fetch_wechat_openid(settings_, caller_, code,
+                      [this, c, done = std::move(done)](
+                          std::expected<std::optional<std::string>, trouble> openid) mutable {
+                        if (!openid) return done(std::unexpected{std::move(openid).error()});
+                        if (!*openid) return done(std::nullopt);
+                        create_jsapi(c, **openid, std::move(done));
+                      });
+}
+
+void wechat_pay::create_jsapi(charge const& c,
+                              std::string const& openid,
+                              told<std::optional<payment_sheet>> done) {
+  auto transaction = transaction_of(c);
+  transaction["payer"] = json::object{{"openid", openid}};
+  api_.request(
+      "POST", "/v3/pay/transactions/jsapi", json::serialize(transaction),
+      [this, openid, done = std::move(done)](std::expected<wechat_response, trouble> got) mutable {
+        if (!got) return done(std::unexpected{std::move(got).error()});
+        auto const prepay_id = string_at(got->body, "prepay_id");
+        if (got->is_success() && !prepay_id.empty()) return done(api_.signed_sheet(prepay_id));
+        // The message is logged, and may quote the request.
+        got->body["message"] = boost::algorithm::replace_all_copy(
+            std::string{string_at(got->body, "message")}, openid, "[openid]");
+        done(got->error());
+      });
 }
 
 void wechat_pay::query(charge const& c, told<standing> tell) {

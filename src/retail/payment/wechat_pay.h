@@ -15,7 +15,7 @@
 namespace chepiao::payment {
 
 // WeChat Pay v3 (https://pay.weixin.qq.com/doc/v3/merchant/4012791853): a QR code on computers
-// ("Native"), a page on phones ("H5").
+// ("Native"), a page on phones ("H5"), and a payment sheet inside WeChat ("JSAPI").
 class wechat_pay final : public provider {
  public:
   wechat_pay(wechat_settings, shop_front, outbound::caller&, clock const&, rng&);
@@ -23,6 +23,11 @@ class wechat_pay final : public provider {
   void renew_keys() override;
   bool takes(currency) const override;
   void create(charge const&, buyer const&, told<way_to_pay>) override;
+  bool has_sheet() const override { return !settings_.app_secret.empty(); }
+  authorization_request authorize(charge const&) const override;
+  void create_sheet(charge const&,
+                    std::string_view code,
+                    told<std::optional<payment_sheet>>) override;
   void query(charge const&, told<standing>) override;
   void close(charge const&, told<standing>) override;
   void refund(payout const&, told<payout_standing>) override;
@@ -31,6 +36,8 @@ class wechat_pay final : public provider {
   void bill(service_day, told<std::vector<bill_line>>) override;
 
  private:
+  boost::json::object transaction_of(charge const&) const;
+  void create_jsapi(charge const&, std::string const& openid, told<std::optional<payment_sheet>>);
   void fetch_bill(std::string const& url, std::string hash, told<std::vector<bill_line>>);
   void confirm_refunds(std::vector<wechat_bill_line> rows,
                        std::vector<bill_line> confirmed,

@@ -44,7 +44,7 @@ std::optional<trip_candidate> candidate_of(order_record const& order, std::chron
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const& ticket = order.tickets[i];
     auto const day = std::int64_t{ticket.held.departure.day.days} + ticket.held.boards_after;
-    auto const is_gone = (order.refunded >> i & 1U) != 0;
+    auto const is_gone = order.refunded.has(i);
     if (day >= (today - kLongestRide).count() && (ticket.not_run || !is_gone)) {
       first_day = std::min(first_day.value_or(day), day);
     }
@@ -79,8 +79,8 @@ std::optional<instant> next_ticket_departure(stored_order const& order, instant 
   auto next = std::optional<instant>{};
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
     auto const& route = order.routes[i];
-    auto const is_gone = (order.refunded >> i & 1U) != 0;
-    auto const is_changed = (order.changed >> i & 1U) != 0;
+    auto const is_gone = order.refunded.has(i);
+    auto const is_changed = order.changed.has(i);
     if (is_changed || (is_gone && !route.status.cancelled) ||
         expected_arrival(route) + kAfterArrival <= now) {
       continue;

@@ -31,7 +31,7 @@ std::vector<leg_facts> ticketed_legs(passenger_ref const& who, order_view const&
     return out;
   }
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
-    if ((order.refunded >> i & 1U) == 0 && !order.routes[i].status.cancelled &&
+    if (!order.refunded.has(i) && !order.routes[i].status.cancelled &&
         is_same_person(who, order.tickets.at(i))) {
       // The route keeps the id that the departure had when it was sold.
       out.emplace_back(order.routes[i].current()).departure = order.tickets[i].departure;
@@ -121,7 +121,7 @@ void add_trains(std::vector<watch_companion>& out,
                 passenger_ref const& who,
                 order_view const& order) {
   for (auto i = std::size_t{0}; is_live(order) && i < order.tickets.size(); ++i) {
-    if ((order.refunded >> i & 1U) == 0 && is_same_person(who, order.tickets[i])) {
+    if (!order.refunded.has(i) && is_same_person(who, order.tickets[i])) {
       out.push_back({order.tickets[i].departure, order.order});
     }
   }
@@ -224,9 +224,9 @@ std::vector<watch_companion> companions_of(watch_job const& job,
 order_status ticket_status(passenger_ref const& who,
                            order_view const& order,
                            std::span<order_view const> orders) {
-  auto const has_ticket = [&](order_view const& in, std::uint64_t among) {
+  auto const has_ticket = [&](order_view const& in, ticket_mask among) {
     for (auto i = std::size_t{0}; i < in.tickets.size(); ++i) {
-      if ((among >> i & 1U) != 0 && is_same_person(who, in.tickets[i])) {
+      if (among.has(i) && is_same_person(who, in.tickets[i])) {
         return true;
       }
     }

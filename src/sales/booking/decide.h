@@ -50,7 +50,7 @@ class booking_prices;
 result<quote_view> quote(book const&, sale const&, refund_tickets const&, booking_prices&);
 // Whether these tickets of the order can be reissued with other extras. Refusals: change_pending,
 // already_checked_in, too_many_changes.
-result<void> check_reissue(book const&, std::uint32_t slot, std::uint64_t tickets);
+result<void> check_reissue(book const&, std::uint32_t slot, ticket_mask tickets);
 
 // Waits for seats that are not free: an order that is INIT until its deposit is paid.
 result<outcome> decide(book const&, sale const&, join_waitlist const&, instant now);

@@ -35,8 +35,8 @@ inline constexpr auto kProducts = std::to_array<refusal_row>({
      "A voucher cannot be used for this order"},
     {"gift_card_used", 409, "礼品卡已使用，不能退款",
      "The gift card has been used, so it cannot be refunded"},
-    {"too_many_tickets", 422, "一个订单最多 64 张车票（每人每程一张），请将各程或乘车人分开下单",
-     "An order can have 64 tickets, one for each passenger and leg. Book each direction on its "
+    {"too_many_tickets", 422, "一个订单最多 252 张车票（每人每程一张），请将各程或乘车人分开下单",
+     "An order can have 252 tickets, one for each passenger and leg. Book each direction on its "
      "own, or split the group"},
     {"voucher_blocked", 409, "购买此代金券的付款已被撤回或存在争议，暂不能使用，请联系我们",
      "This voucher cannot be used, because its payment was reversed or is disputed. Please contact "

@@ -18,7 +18,7 @@ namespace chepiao {
 // Of a change: what the order was given in exchange for.
 struct exchange_view {
   order_id order;             // the old one
-  std::uint64_t tickets = 0;  // of it, bit by bit
+  ticket_mask tickets{};  // of it
   minor_units credit{};       // what they were worth
   minor_units fee{};          // of the change and on the difference
   ticket_set others{};        // as in exchange, like the next
@@ -106,14 +106,14 @@ struct order_view {
   minor_units returned{};  // what went back so far, fees deducted
   instant created_at{};
   instant expires_at{};        // of the hold; meaningful while RESERVED
-  std::uint64_t refunded = 0;  // bit i = ticket i: gone, refunded or changed
+  ticket_mask refunded{};  // gone, refunded or changed
   std::vector<held_ticket> tickets;
-  std::uint64_t changed = 0;  // those of the gone that were changed for another order's
+  ticket_mask changed{};  // those of the gone that were changed for another order's
   minor_units due{};          // what was to be paid; that of a deposit while it waits
   std::optional<exchange_view> replaces{};
   std::optional<waiting_view> waits_for{};
   // Tickets with which somebody passed a gate, bit by bit; only of an order that is read.
-  std::uint64_t checked_in = 0;
+  ticket_mask checked_in{};
   // For each wish; only of an order that is read while it is in the queue.
   std::vector<wish_outlook> outlook{};
   bool is_test = false;  // paid through the sandbox, or changed from such an order
@@ -134,7 +134,7 @@ struct order_view {
 struct quote_view {
   // Of one passenger.
   struct line {
-    std::uint64_t tickets = 0;     // of the order, bit by bit
+    ticket_mask tickets{};     // of the order, bit by bit
     minor_units price{};           // what they cost
     minor_units new_price{};       // of the ticket instead; 0 for a refund
     minor_units fee{};             // of the refund or the change

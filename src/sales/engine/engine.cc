@@ -27,7 +27,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{17};
+constexpr auto kSnapshotVersion = std::uint32_t{18};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
@@ -40,6 +40,7 @@ constexpr auto kFirstWithPriceLists = std::uint32_t{14};
 constexpr auto kFirstWithCorrections = std::uint32_t{15};
 constexpr auto kFirstWithCompensation = std::uint32_t{16};
 constexpr auto kFirstWithTravel = std::uint32_t{17};
+constexpr auto kFirstWithLargeOrders = std::uint32_t{18};
 
 result<quote_view> with_route(book const& b, order_id order, result<quote_view> cost) {
   if (cost && cost->to_return > minor_units{}) {
@@ -330,7 +331,9 @@ deferred_bytes engine::image() const {
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const& changes = state_->book.changes();
-  auto const version = state_->book.has_travel_state()       ? kFirstWithTravel
+  auto const width = state_->book.width();
+  auto const version = width == mask_width::wide             ? kFirstWithLargeOrders
+                       : state_->book.has_travel_state()     ? kFirstWithTravel
                        : state_->book.has_compensation()     ? kFirstWithCompensation
                        : payments.has_corrections()          ? kFirstWithCorrections
                        : state_->book.has_price_list_state() ? kFirstWithPriceLists
@@ -355,7 +358,7 @@ deferred_bytes engine::image() const {
     promos.save(out);
   }
   if (version >= kFirstWithJourneyChanges) {
-    changes.save_journey_changes(out);
+    changes.save_journey_changes(out, width);
   }
   if (version >= kFirstWithArchivedPayments) {
     out.put(payments.archive_number());
@@ -388,7 +391,7 @@ void engine::load(byte_reader& in) {
     throw corrupt_bytes{"engine: a snapshot of another version"};
   }
   auto fresh = book{};
-  fresh.load(in);
+  fresh.load(in, version >= kFirstWithLargeOrders ? mask_width::wide : mask_width::narrow);
   auto keys = key_book{};
   keys.load(in);
   for (auto i = std::size_t{0}; i < keys.size(); ++i) {

@@ -772,7 +772,7 @@ struct order_recalled {
   instant sold_at{};
   std::vector<held_ticket> tickets{};
   std::optional<card_terms> pass{};
-  std::uint64_t gone = 0;  // bit i: ticket i was refunded or changed
+  ticket_mask gone{};  // refunded or changed
   minor_units fares{};     // what it has earned and not given back
   minor_units fees{};      // what it has kept and can give back
   // New counter payments that stand in for forgotten ones. The refund makes each due in full.

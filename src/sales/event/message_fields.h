@@ -90,6 +90,10 @@ template <int Number, typename Value>
 scalar_entry<Number, as_text, Value> text(Value& value) {
   return {value};
 }
+template <int Number, typename Value>
+scalar_entry<Number, as_more_tickets, Value> more_tickets(Value& value) {
+  return {value};
+}
 
 // A nested message that occurs at most once. `list` calls a codec with its fields.
 template <int Number, typename List>

@@ -23,7 +23,8 @@ void list_terms(auto const& codec, is<held_ticket> auto& v) {
 
 void list_fields(auto const& codec, is<order_tickets> auto& v) {
   using w = wire::OrderTickets;
-  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketsFieldNumber>(v.tickets));
+  codec(order<w::kOrderFieldNumber>(v.order), varint<w::kTicketsFieldNumber>(v.tickets.words[0]),
+        more_tickets<w::kMoreTicketsFieldNumber>(v.tickets));
 }
 
 void list_fields(auto const& codec, is<exchange> auto& v) {
@@ -122,9 +123,10 @@ void list_fields(auto const& codec, is<order_recalled> auto& v) {
         enum_or_first<w::kChannelFieldNumber, sales_channel::agency>(v.channel),
         required_enum<w::kMethodFieldNumber, payment_method::voucher>(v.method),
         varint<w::kSoldAtMsFieldNumber>(v.sold_at), repeated<w::kTicketsFieldNumber>(v.tickets),
-        if_present<w::kPassFieldNumber>(v.pass), varint<w::kGoneFieldNumber>(v.gone),
+        if_present<w::kPassFieldNumber>(v.pass), varint<w::kGoneFieldNumber>(v.gone.words[0]),
         varint<w::kFaresFieldNumber>(v.fares), varint<w::kFeesFieldNumber>(v.fees),
-        repeated<w::kStandInsFieldNumber>(v.stand_ins));
+        repeated<w::kStandInsFieldNumber>(v.stand_ins),
+        more_tickets<w::kMoreGoneFieldNumber>(v.gone));
 }
 
 void list_fields(auto const& codec, is<orders_settled> auto& v) {

@@ -143,7 +143,8 @@ void list_fields(auto const& codec, is<recorded_result> auto& v) {
   using w = wire::Result;
   codec(order<w::kOrderFieldNumber>(v.order),
         required_enum<w::kStatusFieldNumber, order_status::changed>(v.status),
-        varint<w::kRefundedFieldNumber>(v.refunded));
+        varint<w::kRefundedFieldNumber>(v.refunded.words[0]),
+        more_tickets<w::kMoreRefundedFieldNumber>(v.refunded));
 }
 
 void list_fields(auto const& codec, is<record> auto& v) {

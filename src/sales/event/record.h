@@ -29,7 +29,7 @@ enum class order_status : std::uint8_t {
 struct recorded_result {
   order_id order;
   order_status status{};
-  std::uint64_t refunded = 0;  // or changed
+  ticket_mask refunded{};  // or changed
   friend bool operator==(recorded_result const&, recorded_result const&) = default;
 };
 

@@ -12,6 +12,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
+#include "sales/event/ticket_mask.h"
 #include "sales/event/wire.h"
 #include "sales/event/wire_read.h"
 #include "sales/event/wire_write.h"
@@ -132,6 +133,22 @@ struct as_text {
   static void decode(raw in, digest256& out) {
     require(in.size() == out.size(), "event: a digest is 32 bytes");
     std::memcpy(out.data(), in.data(), out.size());
+  }
+};
+
+// The words of a ticket mask after the first, without trailing zero bytes.
+struct as_more_tickets : as_text {
+  static constexpr auto kBytesMax = (ticket_mask::kWords - 1) * sizeof(std::uint64_t);
+
+  static raw encode(ticket_mask const& in) {
+    if (!in.is_wide()) return {};
+    auto const all = raw{reinterpret_cast<char const*>(&in.words[1]), kBytesMax};
+    return all.substr(0, all.find_last_not_of('\0') + 1);
+  }
+  static void decode(raw in, ticket_mask& out) {
+    if (in.empty()) return;
+    require(in.size() <= kBytesMax && in.back() != '\0', "event: a malformed set of tickets");
+    std::memcpy(&out.words[1], in.data(), in.size());
   }
 };
 

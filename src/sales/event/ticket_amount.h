@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "platform/base/money.h"
+#include "sales/event/ticket_mask.h"
 
 namespace chepiao {
 
@@ -33,11 +34,10 @@ inline minor_units total_amount(std::span<ticket_amount const> all) {
   return sum;
 }
 
-// Bit i: ticket i is listed.
-inline std::uint64_t listed_tickets(std::span<ticket_amount const> all) {
-  auto mask = std::uint64_t{0};
+inline ticket_mask listed_tickets(std::span<ticket_amount const> all) {
+  auto mask = ticket_mask{};
   for (auto const& each : all) {
-    mask |= std::uint64_t{1} << (each.ticket % 64U);
+    mask.add(each.ticket);
   }
   return mask;
 }

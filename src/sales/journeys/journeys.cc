@@ -28,9 +28,7 @@ bool has_issued_legs(order_view const& order) {
 
 // The other parts of a leg, and children, are refunded with a ticket that loses its place.
 bool was_lost(order_view const& order, std::size_t index) {
-  auto const is_refunded = [&](std::size_t i) {
-    return ((order.refunded & ~order.changed) >> i & 1U) != 0;
-  };
+  auto const is_refunded = [&](std::size_t i) { return (order.refunded & ~order.changed).has(i); };
   auto const& own = order.tickets[index];
   for (auto i = std::size_t{0}; is_refunded(index) && i < order.tickets.size(); ++i) {
     auto const& other = order.tickets[i];
@@ -67,9 +65,9 @@ void add_issued_ticket(std::vector<issued_leg>& legs, order_view const& order, s
                .to = ticket.to,
                .place_class = ticket.place_class,
                .state = is_lost ? leg_state::lost : leg_state::valid,
-               .is_checked_in = (order.checked_in >> index & 1U) != 0,
+               .is_checked_in = order.checked_in.has(index),
                .is_continuation = order.replaces && order.replaces->is_split && ticket.leg > 0},
-       .is_current = is_lost || (order.refunded >> index & 1U) == 0});
+       .is_current = is_lost || !order.refunded.has(index)});
   if (!is_lost && ticket.place == ticket_place::none) legs.back().leg.route.status.cancelled = true;
 }
 

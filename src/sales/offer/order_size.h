@@ -6,7 +6,7 @@
 
 namespace chepiao {
 
-// One for each passenger and leg.
-inline constexpr auto kOrderTicketsMax = std::size_t{64};
+// One for each passenger and leg. An index is one byte, and barcodes reserve the highest values.
+inline constexpr auto kOrderTicketsMax = std::size_t{252};
 
 }  // namespace chepiao

@@ -6,6 +6,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/event/ticket_mask.h"
 
 namespace chepiao {
 
@@ -38,7 +39,7 @@ struct notice {
   currency money;
   seconds delay{};        // of `delayed` and `connection_missed`
   bool fee_free = false;  // the change gave a right to a free refund or change
-  std::uint64_t tickets = 0;  // of a refund or a move, bit by bit
+  ticket_mask tickets{};  // of a refund or a move
 };
 
 }  // namespace chepiao

@@ -28,7 +28,7 @@ std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t l
   auto out = std::vector<notice>{};
   for (fill(row, number, limit); row.step();) {
     auto& one = out.emplace_back();
-    one.tickets = sql::value_at<std::uint64_t>(row, 10);
+    one.tickets = ticket_mask::from_text(row.text(10));
     read_row(row, one.number, one.account, one.at, one.kind, one.amount, one.fee_free);
     one.delay = seconds{row.integer(6)};
     one.order = order_of(row.blob(7));
@@ -40,12 +40,13 @@ std::vector<notice> notice_log::notices_after(std::int64_t number, std::size_t l
 
 std::vector<outside_step> notice_log::steps_after(std::int64_t number, std::size_t limit) {
   auto row = db_.prepare(
-      "SELECT number, at, kind, tickets, amount, staff, order_id, other FROM steps"
+      "SELECT number, at, kind, amount, staff, tickets, order_id, other FROM steps"
       " WHERE number > ? ORDER BY number LIMIT ?");
   auto out = std::vector<outside_step>{};
   for (fill(row, number, limit); row.step();) {
     auto& one = out.emplace_back();
-    read_row(row, one.number, one.at, one.kind, one.tickets, one.amount, one.staff);
+    read_row(row, one.number, one.at, one.kind, one.amount, one.staff);
+    one.tickets = ticket_mask::from_text(row.text(5));
     one.order = order_of(row.blob(6));
     if (!row.is_null(7)) one.other = order_of(row.blob(7));
   }

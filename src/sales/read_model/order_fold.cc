@@ -18,12 +18,6 @@
 namespace chepiao {
 namespace {
 
-// Bit i is ticket i; 64 tickets fill the whole word.
-std::uint64_t mask_of_all(std::size_t tickets) {
-  CHECK(tickets <= 64);
-  return tickets == 0 ? 0 : ~std::uint64_t{0} >> (64 - tickets);
-}
-
 void add_money_line(order_record& order, money_record const& line) {
   if (line.amount != minor_units{}) {
     order.money_lines.push_back(line);
@@ -52,7 +46,7 @@ void add_refund_shares(order_record& order,
   }
 }
 
-minor_units price_of_tickets(order_record const& order, std::uint64_t tickets) {
+minor_units price_of_tickets(order_record const& order, ticket_mask tickets) {
   auto sum = minor_units{};
   for (auto const index : ticket_indices(tickets)) {
     sum += order.tickets.at(index).held.price;
@@ -272,17 +266,17 @@ void order_fold::on(instant, departure_revised const& e) {
 void order_fold::on(instant at, order_affected const& e) {
   auto& order = known(e.order);
   auto const fee_free = ticket_mask(e.fee_free);
-  auto const offered = e.alternative ? ticket_mask(e.tickets) : 0;
+  auto const offered = e.alternative ? ticket_mask(e.tickets) : ticket_mask{};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto& ticket = order.tickets[i];
-    ticket.fee_free = ticket.fee_free || (fee_free >> i & 1U) != 0;
-    if ((offered >> i & 1U) != 0) {
+    ticket.fee_free = ticket.fee_free || fee_free.has(i);
+    if (offered.has(i)) {
       ticket.alternative = stored_form(*e.alternative);
     }
   }
   if (e.notifies) {
     // The tickets of a missed connection may be free already, or be those of another order.
-    auto const is_free = fee_free != 0 || e.change == order_change::connection_missed;
+    auto const is_free = fee_free.any() || e.change == order_change::connection_missed;
     notify(order, {.at = at, .kind = notice_of(e.change), .delay = e.delay, .fee_free = is_free});
   }
 }
@@ -492,7 +486,6 @@ order_record& order_fold::known(order_id id) {
 }
 
 void order_fold::set_tickets(order_record& order, std::vector<held_ticket> const& tickets) {
-  CHECK(tickets.size() <= 64);
   order.tickets.clear();
   order.total = {};
   for (auto const& each : tickets) {
@@ -502,20 +495,20 @@ void order_fold::set_tickets(order_record& order, std::vector<held_ticket> const
   }
 }
 
-void order_fold::end_tickets(order_record& order, std::uint64_t tickets) {
+void order_fold::end_tickets(order_record& order, ticket_mask tickets) {
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if ((tickets >> i & 1U) != 0) {
+    if (tickets.has(i)) {
       routes_.end(order.tickets[i]);
       count_ride(order.tickets[i].held, -1);
     }
   }
 }
 
-void order_fold::remove_tickets(order_record& order, std::uint64_t tickets) {
+void order_fold::remove_tickets(order_record& order, ticket_mask tickets) {
   end_tickets(order, tickets);
   order.refunded |= tickets;
-  if (order.refunded == mask_of_all(order.tickets.size())) {
-    order.status = order.changed != 0 ? order_status::changed : order_status::refunded;
+  if (order.refunded == ticket_mask::first(order.tickets.size())) {
+    order.status = order.changed.any() ? order_status::changed : order_status::refunded;
   }
 }
 
@@ -524,7 +517,7 @@ minor_units order_fold::give_up(order_record& order,
                                 instant at,
                                 order_status next,
                                 std::vector<funding_share> const& shares) {
-  end_tickets(order, ~std::uint64_t{0});
+  end_tickets(order, ticket_mask::all());
   if (!order.replaces.empty()) {
     links_.abandon(order.id);
   }

@@ -109,15 +109,15 @@ class order_fold {
     minor_units amount{};
     seconds delay{};
     bool fee_free = false;
-    std::uint64_t tickets = 0;  // those that were refunded or moved
+    ticket_mask tickets{};  // those that were refunded or moved
   };
 
   // Valid until another order is looked up or added.
   order_record& known(order_id);
   void set_tickets(order_record&, std::vector<held_ticket> const&);
   // Bit i of `tickets` is ticket i.
-  void end_tickets(order_record&, std::uint64_t tickets);
-  void remove_tickets(order_record&, std::uint64_t tickets);
+  void end_tickets(order_record&, ticket_mask tickets);
+  void remove_tickets(order_record&, ticket_mask tickets);
   // Returns the deposit of an order that had waited, else nothing.
   minor_units give_up(order_record&, instant, order_status, std::vector<funding_share> const&);
   void notify(order_record const&, notice_details const&);

@@ -151,7 +151,7 @@ std::vector<notice> order_reader::notices(account_id account,
     std::ranges::copy(notices_.text(7).substr(0, one.money.code.size()), one.money.code.begin());
     one.delay = seconds{notices_.integer(8)};
     one.fee_free = value_at<bool>(notices_, 9);
-    one.tickets = value_at<std::uint64_t>(notices_, 10);
+    one.tickets = ticket_mask::from_text(notices_.text(10));
   }
   return out;
 }
@@ -195,30 +195,31 @@ std::vector<day_closed> order_reader::closed_days(service_day before, std::size_
 
 stored_order order_reader::order_in(order_record const& row) {
   auto const is_over = row.status == order_status::cancelled || row.status == order_status::expired;
-  auto order = stored_order{.order = row.id,
-                            .account = row.account,
-                            .status = row.status,
-                            .money = row.money,
-                            .total = row.total,
-                            .returned = row.returned,
-                            .created_at = row.created_at,
-                            .expires_at = row.expires_at,
-                            .refunded = row.refunded,
-                            .tickets = {},
-                            .changed = row.changed,
-                            .credit = row.credit,
-                            .is_test = is_test(row),
-                            .routes = routes_.routes_of(row.tickets, is_over ? 0 : ~row.refunded),
-                            .promo = row.promo,
-                            .booking = row.id,
-                            .vouchers = row.vouchers,
-                            .compensated = row.compensated};
+  auto order = stored_order{
+      .order = row.id,
+      .account = row.account,
+      .status = row.status,
+      .money = row.money,
+      .total = row.total,
+      .returned = row.returned,
+      .created_at = row.created_at,
+      .expires_at = row.expires_at,
+      .refunded = row.refunded,
+      .tickets = {},
+      .changed = row.changed,
+      .credit = row.credit,
+      .is_test = is_test(row),
+      .routes = routes_.routes_of(row.tickets, is_over ? ticket_mask{} : ~row.refunded),
+      .promo = row.promo,
+      .booking = row.id,
+      .vouchers = row.vouchers,
+      .compensated = row.compensated};
   order.is_opening = row.is_opening;
   if (!row.card.empty()) {
     order.card = card_view{.terms = stored_card(row.card), .rides_used = row.rides_used};
   }
   for (auto const& ticket : row.tickets) {
-    order.was_fee_free |= std::uint64_t{ticket.fee_free} << order.tickets.size();
+    if (ticket.fee_free) order.was_fee_free.add(order.tickets.size());
     order.announced.push_back(ticket.announced);
     order.tickets.push_back(ticket.held);
   }

@@ -29,7 +29,7 @@ template <typename Row, typename Codec>
 void visit_order(Row& o, Codec& codec) {
   codec.fields(o.id.high, o.id.low, o.account, o.previous, o.status, o.money.code[0],
                o.money.code[1], o.money.code[2], o.total, o.returned, o.credit, o.created_at,
-               o.expires_at, o.refunded, o.changed, o.replaces, o.waits_for);
+               o.expires_at, o.refunded.words[0], o.changed.words[0], o.replaces, o.waits_for);
   if (codec.presence(o.promo)) {
     codec.fields(o.promo->code, o.promo->discount);
   }
@@ -40,6 +40,10 @@ void visit_order(Row& o, Codec& codec) {
                  h.place_class, h.from, h.to, h.seat, h.price, h.coach, h.label, h.place,
                  h.boards_after, h.public_price, h.rules, h.marks, t.route_no, t.sold_route_no,
                  t.sold_from, t.sold_to, t.not_run, t.fee_free, t.alternative);
+  }
+  if (o.tickets.size() > ticket_mask::kWordBits) {
+    visit_ticket_mask(o.refunded, codec);
+    visit_ticket_mask(o.changed, codec);
   }
   codec.length(o.money_lines);
   for (auto& m : o.money_lines) {
@@ -130,6 +134,7 @@ std::span<std::byte const> pack_order(order_record const& order, std::vector<std
 
 void unpack_order(std::span<std::byte const> form, order_record& out) {
   auto unpacker = order_unpacker{form};
+  out.refunded = out.changed = {};
   visit_order(out, unpacker);
   unpacker.finish();
 }

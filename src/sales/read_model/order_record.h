@@ -53,8 +53,8 @@ struct order_record {
   minor_units credit{};
   instant created_at{};
   instant expires_at{};
-  std::uint64_t refunded = 0;  // as in stored_order
-  std::uint64_t changed = 0;
+  ticket_mask refunded{};  // as in stored_order
+  ticket_mask changed{};
   std::vector<std::byte> replaces{};   // for stored_exchange; empty: none
   std::vector<std::byte> waits_for{};  // for stored_waiting; empty: none
   std::optional<promo_use> promo{};

@@ -246,6 +246,22 @@ CREATE TABLE open_changes (
 ALTER TABLE notices ADD tickets INTEGER NOT NULL DEFAULT 0;
 )sql";
 
+// Sets of tickets outgrow an integer, and become ticket_mask::text().
+constexpr auto kLargeOrders = R"sql(
+ALTER TABLE steps RENAME tickets TO bits;
+ALTER TABLE steps ADD tickets TEXT NOT NULL DEFAULT '';
+UPDATE steps SET tickets = printf('%x', bits) WHERE bits != 0;
+ALTER TABLE steps DROP bits;
+ALTER TABLE open_changes RENAME tickets TO bits;
+ALTER TABLE open_changes ADD tickets TEXT NOT NULL DEFAULT '';
+UPDATE open_changes SET tickets = printf('%x', bits) WHERE bits != 0;
+ALTER TABLE open_changes DROP bits;
+ALTER TABLE notices RENAME tickets TO bits;
+ALTER TABLE notices ADD tickets TEXT NOT NULL DEFAULT '';
+UPDATE notices SET tickets = printf('%x', bits) WHERE bits != 0;
+ALTER TABLE notices DROP bits;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
@@ -261,7 +277,8 @@ std::vector<migration> order_migrations() {
           {12, kRecalls},
           {13, kDelaysInOrders},
           {14, kCompensations},
-          {15, kSteps}};
+          {15, kSteps},
+          {16, kLargeOrders}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

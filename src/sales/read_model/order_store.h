@@ -35,9 +35,9 @@ struct stored_order {
   minor_units returned{};
   instant created_at{};
   instant expires_at{};
-  std::uint64_t refunded = 0;  // bit i: ticket i is gone, refunded or changed
+  ticket_mask refunded{};  // gone, refunded or changed
   std::vector<held_ticket> tickets;
-  std::uint64_t changed = 0;  // those of them that were changed
+  ticket_mask changed{};  // those of them that were changed
   // Of a change: what the order was given in exchange for.
   std::optional<exchange> replaces{};
   minor_units credit{};  // what those tickets were worth
@@ -52,7 +52,7 @@ struct stored_order {
   stored_funding funding{};  // only in a stored_booking
   ticket_amounts compensated{};
   std::vector<announced_delays> announced{};  // one for each ticket
-  std::uint64_t was_fee_free = 0;             // bit i: ticket i, also if it is gone
+  ticket_mask was_fee_free{};             // bit i: ticket i, also if it is gone
   bool is_opening = false;                    // as in order_view
 };
 

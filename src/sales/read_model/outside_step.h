@@ -6,6 +6,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/event/ticket_mask.h"
 
 namespace chepiao {
 
@@ -29,7 +30,7 @@ struct outside_step {
   step_kind kind{};
   order_id order;
   std::optional<order_id> other{};  // the new order of a change
-  std::uint64_t tickets = 0;        // bit i: ticket i of `order`; 0 if it is about the whole order
+  ticket_mask tickets{};            // of `order`; 0 if it is about the whole order
   minor_units amount{};             // what went back
   account_id staff{};               // where the journal names them
 };

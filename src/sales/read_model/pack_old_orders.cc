@@ -29,8 +29,8 @@ constexpr auto kOldMoney =
 void read_old_order(sql::statement const& row, order_record& o) {
   auto promo_code = std::optional<std::string>{};
   auto discount = minor_units{};
-  read_row(row, o.status, o.total, o.returned, o.credit, o.created_at, o.expires_at, o.refunded,
-           o.changed, o.replaces, o.waits_for, promo_code, discount);
+  read_row(row, o.status, o.total, o.returned, o.credit, o.created_at, o.expires_at,
+           o.refunded.words[0], o.changed.words[0], o.replaces, o.waits_for, promo_code, discount);
   if (promo_code) {
     o.promo = promo_use{.code = *promo_code, .discount = discount};
   }

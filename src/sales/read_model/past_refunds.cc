@@ -55,7 +55,7 @@ order_recalled facts_of(stored_booking const& booking,
     out.fares = order.total - order.returned - fees;
   }
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    out.fares += (order.refunded >> i & 1U) == 0 ? order.tickets[i].price : minor_units{};
+    out.fares += !order.refunded.has(i) ? order.tickets[i].price : minor_units{};
   }
   return out;
 }

@@ -93,7 +93,7 @@ std::map<past_sale_group, std::uint32_t> count_sales_on(
       auto const& held = order.tickets[i].held;
       auto const route = routes.find(order.tickets[i].route_no);
       if (route == routes.end() || order.status != order_status::ticketed ||
-          held.place != ticket_place::seat || (order.refunded >> i & 1U) != 0) {
+          held.place != ticket_place::seat || order.refunded.has(i)) {
         continue;
       }
       ++out[{.service = held.departure.service,

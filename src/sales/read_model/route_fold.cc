@@ -89,7 +89,7 @@ ticket_record route_fold::new_ticket(held_ticket const& held) {
                            .sold_from = held.from,
                            .sold_to = held.to};
   if (route.has_status) {
-    auto const status = reader_.routes_of({&out, 1}, 1).front().status;
+    auto const status = reader_.routes_of({&out, 1}, ticket_bit(0)).front().status;
     out.announced = {status.departure_delay, status.arrival_delay};
   }
   return out;

@@ -47,7 +47,7 @@ route_reader::route_reader(sql::connection& db)
       first_route_{db.prepare("SELECT min(route_no) FROM routes WHERE service = ? AND day = ?")} {}
 
 std::vector<ticket_route> route_reader::routes_of(std::span<ticket_record const> tickets,
-                                                  std::uint64_t live) {
+                                                  ticket_mask live) {
   auto rows = std::map<std::int64_t, route_row>{};  // passengers share their routes
   auto const numbered = [&](std::int64_t number) -> route_row const& {
     auto const known = rows.find(number);
@@ -66,7 +66,7 @@ std::vector<ticket_route> route_reader::routes_of(std::span<ticket_record const>
         now && !is_same_journey(*now, route.sold)) {
       route.changed = std::move(now);
     }
-    if ((live >> i & 1U) != 0) {
+    if (live.has(i)) {
       route.status = latest.status_of(ticket.held);
       route.fee_free = ticket.fee_free;
       if (!ticket.alternative.empty()) {

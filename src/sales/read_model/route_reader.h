@@ -18,7 +18,7 @@ class route_reader {
   explicit route_reader(sql::connection&);
 
   // One for each ticket of the order. Bit i of `live`: ticket i is held or sold.
-  std::vector<ticket_route> routes_of(std::span<ticket_record const>, std::uint64_t live);
+  std::vector<ticket_route> routes_of(std::span<ticket_record const>, ticket_mask live);
   // The leg on which a ticket runs or last ran; nothing if its route is unknown.
   std::optional<leg_facts> latest_leg(ticket_record const&);
   // Gives a wish of release 0.1.0 the leg with which its departure was described.

@@ -267,7 +267,7 @@ std::span<event const> auditor::fold_after_recall(order_recalled const& past,
   if (paid != nullptr && paid->order == past.order) {
     compensation_.paid(*paid, past.tickets, past.gone, found_);
     orders_.refunded(
-        past, {past.order, count(paid->amount()), 0, 0, paid->refunded_to, paid->voucher}, found_);
+        past, {past.order, count(paid->amount()), 0, {}, paid->refunded_to, paid->voucher}, found_);
     money_.routed(paid->refunded_to, true, found_);
     return rest.subspan(1);
   }

@@ -4,9 +4,9 @@ namespace chepiao {
 
 void compensation_check::paid(tickets_compensated const& e,
                               std::span<held_ticket const> tickets,
-                              std::uint64_t gone,
+                              ticket_mask gone,
                               findings& out) {
-  out.demand((listed_tickets(e.tickets) & gone) == 0, "refunded_and_compensated", e.order);
+  out.demand((listed_tickets(e.tickets) & gone).empty(), "refunded_and_compensated", e.order);
   for (auto const& [index, amount] : e.tickets) {
     auto& sum = paid_[{e.order, index}];
     sum += count(amount);

@@ -15,10 +15,7 @@ namespace chepiao {
 class compensation_check {
  public:
   // Bit i of `gone`: ticket i of the order was refunded or changed.
-  void paid(tickets_compensated const&,
-            std::span<held_ticket const>,
-            std::uint64_t gone,
-            findings&);
+  void paid(tickets_compensated const&, std::span<held_ticket const>, ticket_mask gone, findings&);
   void given_back(ticket_set const&, findings&) const;
   bool has(ticket_id id) const { return paid_.contains(id); }
 

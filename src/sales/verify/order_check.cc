@@ -11,7 +11,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kTicketsMax = std::size_t{64};
+constexpr auto kTicketsMax = std::size_t{252};
 
 ticket_id ticket_of(order_id order, std::size_t index) {
   return {.order = order, .index = static_cast<std::uint8_t>(index)};
@@ -148,7 +148,7 @@ void order_check::begin_change(
     out.demand(old.status == order_status::ticketed, "illegal_transition", name);
     out.demand(old.changing_to == order_id{}, "changed_twice_at_once", name);
     for (auto const index : tickets) {
-      auto const there = index < old.tickets.size() && (old.refunded >> index & 1U) == 0;
+      auto const there = index < old.tickets.size() && !old.refunded.has(index);
       out.demand(there, "ticket_unknown", name);
     }
     is_free = is_free && are_fee_free(old, tickets, at, seats);
@@ -204,8 +204,8 @@ std::int64_t order_check::exchange_part(
 void order_check::rebook(order_tickets part, findings& out) {
   if (auto* const old = find(part.order, out)) {
     auto const paid_back = old->refunded & ~old->changed;
-    out.demand((part.tickets & ~paid_back) == 0, "rebooked_without_refund", part.order);
-    out.demand((part.tickets & old->rebooked) == 0, "ticket_rebooked_twice", part.order);
+    out.demand((part.tickets & ~paid_back).empty(), "rebooked_without_refund", part.order);
+    out.demand((part.tickets & old->rebooked).empty(), "ticket_rebooked_twice", part.order);
     old->rebooked |= part.tickets;
   }
 }
@@ -482,10 +482,10 @@ std::int64_t order_check::lose(order& o,
   auto price = std::int64_t{0};
   for (auto const index : tickets) {
     auto const known = index < o.tickets.size();
-    auto const bit = known ? std::uint64_t{1} << index : 0;
+    auto const bit = known ? ticket_bit(index) : ticket_mask{};
     out.demand(known, "ticket_unknown", name);
-    out.demand((o.refunded & bit) == 0, "ticket_refunded_twice", name);
-    if (known && (o.refunded & bit) == 0) {
+    out.demand((o.refunded & bit).empty(), "ticket_refunded_twice", name);
+    if (known && (o.refunded & bit).empty()) {
       o.refunded |= bit;
       price += count(o.tickets[index].price);
       count_ride(o.tickets[index], -1);
@@ -497,8 +497,8 @@ std::int64_t order_check::lose(order& o,
 }
 
 void order_check::note_gone(order& o) {
-  if (!o.tickets.empty() && std::cmp_equal(std::popcount(o.refunded), o.tickets.size())) {
-    o.status = o.changed != 0 ? order_status::changed : order_status::refunded;
+  if (!o.tickets.empty() && std::cmp_equal(o.refunded.count(), o.tickets.size())) {
+    o.status = o.changed.any() ? order_status::changed : order_status::refunded;
   }
 }
 
@@ -508,12 +508,12 @@ bool order_check::about_to_change(order const& o,
                                   std::vector<std::uint8_t> const& tickets) {
   auto const* const next = orders_.find(o.changing_to);
   return next != nullptr && next->replaces &&
-         (mask_in(next->replaces->parts(), id) & ticket_mask(tickets)) != 0;
+         (mask_in(next->replaces->parts(), id) & ticket_mask(tickets)).any();
 }
 
 bool order_check::is_used(order const& o, std::vector<std::uint8_t> const& tickets) {
   // A disruption can give a right that outlasts a check-in.
-  return (o.checked_in & ~o.outlasts_check_in & ticket_mask(tickets)) != 0;
+  return (o.checked_in & ~o.outlasts_check_in & ticket_mask(tickets)).any();
 }
 
 void order_check::refunded(tickets_refunded const& e,
@@ -553,21 +553,21 @@ void order_check::checked_in(ticket_checked_in const& e, instant at, findings& o
   }
   auto const name = to_text(e.order);
   auto const good = o->status == order_status::ticketed && e.ticket < o->tickets.size() &&
-                    (o->refunded >> e.ticket & 1U) == 0 &&
+                    !o->refunded.has(e.ticket) &&
                     o->tickets[e.ticket].departure == e.departure;
   out.demand(good, "checked_in_without_ticket", name);
   out.demand(e.seen_at <= at, "checked_in_in_the_future", name);
   if (good) {
-    auto const bit = std::uint64_t{1} << e.ticket;
-    out.demand((o->checked_in & bit) == 0, "checked_in_twice", name);
+    auto const bit = ticket_bit(e.ticket);
+    out.demand((o->checked_in & bit).empty(), "checked_in_twice", name);
     o->checked_in |= bit;
   }
 }
 
 void order_check::undone(check_in_undone const& e, findings& out) {
   if (auto* const o = find(e.order, out)) {
-    auto const bit = e.ticket < o->tickets.size() ? std::uint64_t{1} << e.ticket : 0;
-    out.demand((o->checked_in & bit) != 0, "undone_without_check_in", e.order);
+    auto const bit = e.ticket < o->tickets.size() ? ticket_bit(e.ticket) : ticket_mask{};
+    out.demand((o->checked_in & bit).any(), "undone_without_check_in", e.order);
     o->checked_in &= ~bit;
   }
 }
@@ -603,7 +603,7 @@ void order_check::settled(
                to_text(id));
     out.demand(!keys.is_remembered(o->last_key), "settled_under_a_key", to_text(id));
     for (auto i = std::size_t{0}; i < o->tickets.size(); ++i) {
-      if (o->status == order_status::ticketed && ((o->refunded >> i) & 1U) == 0) {
+      if (o->status == order_status::ticketed && !o->refunded.has(i)) {
         seats.give(o->tickets[i], ticket_of(id, i), out);
       }
     }

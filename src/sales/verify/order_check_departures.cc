@@ -9,7 +9,7 @@
 namespace chepiao {
 
 bool order_check::is_live(order const& o, std::size_t ticket) {
-  return ticket < o.tickets.size() && (o.refunded >> ticket & 1U) == 0 &&
+  return ticket < o.tickets.size() && !o.refunded.has(ticket) &&
          (o.status == order_status::reserved || o.status == order_status::ticketed);
 }
 
@@ -120,7 +120,7 @@ void order_check::affected(order_affected const& e, seat_check& seats, findings&
              "notice_of_no_ticket", name);
   for (auto const ticket : e.fee_free) {
     out.demand(is_live(*o, ticket), "notice_of_no_ticket", name);
-    o->fee_free |= std::uint64_t{1} << (ticket & 63U);
+    o->fee_free.add(ticket);
     if (e.is_kept) seats.keep({e.order, ticket});
   }
   if (e.is_lasting || e.is_kept) o->outlasts_check_in |= o->checked_in & ticket_mask(e.fee_free);
@@ -132,7 +132,7 @@ bool order_check::are_fee_free(order const& o,
                                instant at,
                                seat_check const& seats) {
   return std::ranges::all_of(tickets, [&](auto ticket) {
-    return ticket < o.tickets.size() && (o.fee_free >> (ticket & 63U) & 1U) != 0 &&
+    return ticket < o.tickets.size() && o.fee_free.has(ticket) &&
            seats.is_ahead(o.tickets[ticket], at);
   });
 }

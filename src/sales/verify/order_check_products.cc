@@ -127,7 +127,7 @@ void order_check::compensated(tickets_compensated const& e,
 
 void order_check::voided(sale_voided const& e, findings& out) {
   if (auto const* const o = find(e.order, out)) {
-    out.demand(o->status == order_status::ticketed && (o->refunded | o->checked_in) == 0,
+    out.demand(o->status == order_status::ticketed && (o->refunded | o->checked_in).empty(),
                "voided_after_use", e.order);
   }
 }
@@ -183,7 +183,7 @@ void order_check::refunded(order_recalled const& past,
                            recall_check::refund const& e,
                            findings& out) {
   auto const* const known = orders_.find(past.order);
-  out.demand(known == nullptr || (known->settled && (known->refunded & ~past.gone) == 0),
+  out.demand(known == nullptr || (known->settled && (known->refunded & ~past.gone).empty()),
              "recalled_order_differs", past.order);
   auto forgotten = order{};
   pay_back(forgotten, e.amount, e.route, out, e.credit);

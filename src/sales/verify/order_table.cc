@@ -17,11 +17,11 @@ bool is_packable(audited_order const& o) {
   auto const is_plain_payment = [&](funding_part const& part) {
     return is_small(part.left) && part.voucher == voucher_id{};
   };
+  auto const marked = o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free;
   return !o.replaces && !o.waits_for && o.changing_to == order_id{} && !o.card &&
-         o.outlasts_check_in == 0 && o.tickets.size() <= kPackedTicketsMax &&
-         (o.refunded | o.changed | o.rebooked | o.checked_in | o.fee_free) >> kPackedTicketsMax ==
-             0 &&
-         is_small(o.price) && is_small(o.paid) && is_small(o.given_back) && is_small(o.fees) &&
+         o.outlasts_check_in.empty() && o.tickets.size() <= kPackedTicketsMax &&
+         (marked & ~ticket_mask::first(kPackedTicketsMax)).empty() && is_small(o.price) &&
+         is_small(o.paid) && is_small(o.given_back) && is_small(o.fees) &&
          std::ranges::all_of(o.tickets, is_plain_ticket) &&
          std::ranges::all_of(o.funding, is_plain_payment);
 }
@@ -140,12 +140,12 @@ void order_table::unpack(row const& stored, audited_order& out) const {
   out.paid = stored.paid;
   out.given_back = stored.given_back;
   out.fees = stored.fees;
-  out.refunded = stored.refunded;
-  out.changed = stored.changed;
-  out.rebooked = stored.rebooked;
-  out.checked_in = stored.checked_in;
-  out.fee_free = stored.fee_free;
-  out.outlasts_check_in = 0;
+  out.refunded.words[0] = stored.refunded;
+  out.changed.words[0] = stored.changed;
+  out.rebooked.words[0] = stored.rebooked;
+  out.checked_in.words[0] = stored.checked_in;
+  out.fee_free.words[0] = stored.fee_free;
+  out.outlasts_check_in = {};
   out.settled = stored.settled;
   out.id_has_time = stored.id_has_time;
   out.last_key = stored.last_key;
@@ -180,11 +180,11 @@ void order_table::pack(audited_order const& o, row& out) {
   out.given_back = static_cast<std::int32_t>(o.given_back);
   out.fees = static_cast<std::int32_t>(o.fees);
   out.funded = o.funding.empty() ? 0 : static_cast<std::int32_t>(o.funding.front().left);
-  out.refunded = static_cast<std::uint16_t>(o.refunded);
-  out.changed = static_cast<std::uint16_t>(o.changed);
-  out.rebooked = static_cast<std::uint16_t>(o.rebooked);
-  out.checked_in = static_cast<std::uint16_t>(o.checked_in);
-  out.fee_free = static_cast<std::uint16_t>(o.fee_free);
+  out.refunded = static_cast<std::uint16_t>(o.refunded.words[0]);
+  out.changed = static_cast<std::uint16_t>(o.changed.words[0]);
+  out.rebooked = static_cast<std::uint16_t>(o.rebooked.words[0]);
+  out.checked_in = static_cast<std::uint16_t>(o.checked_in.words[0]);
+  out.fee_free = static_cast<std::uint16_t>(o.fee_free.words[0]);
   out.settled = o.settled;
   out.id_has_time = o.id_has_time;
   out.last_key = o.last_key;

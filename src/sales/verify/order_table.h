@@ -34,12 +34,12 @@ struct audited_order {
   std::int64_t paid = 0;        // by money or by tickets that were changed for these
   std::int64_t given_back = 0;  // to the buyer and kept as fees
   std::int64_t fees = 0;        // that goodwill may still give back
-  std::uint64_t refunded = 0;   // bit i: ticket i is gone
-  std::uint64_t changed = 0;    // changed for another order's
-  std::uint64_t rebooked = 0;   // refunded, and a change has made up for it
-  std::uint64_t checked_in = 0;
-  std::uint64_t fee_free = 0;
-  std::uint64_t outlasts_check_in = 0;
+  ticket_mask refunded{};       // gone
+  ticket_mask changed{};        // changed for another order's
+  ticket_mask rebooked{};       // refunded, and a change has made up for it
+  ticket_mask checked_in{};
+  ticket_mask fee_free{};
+  ticket_mask outlasts_check_in{};
   bool settled = false;
   bool id_has_time = false;
   std::uint64_t last_key = 0;  // number of the newest key that answers with it; 0: none

@@ -11,10 +11,10 @@ std::optional<recall_check::refund> as_refund(event const& any) {
                   e->refunded_to, e->voucher};
   }
   if (auto const* const e = std::get_if<card_refunded>(&any)) {
-    return refund{e->order, count(e->amount), count(e->fee), 0, e->refunded_to, e->voucher};
+    return refund{e->order, count(e->amount), count(e->fee), {}, e->refunded_to, e->voucher};
   }
   if (auto const* const e = std::get_if<fee_returned>(&any)) {
-    return refund{e->order, count(e->amount), -count(e->amount), 0, e->refunded_to};
+    return refund{e->order, count(e->amount), -count(e->amount), {}, e->refunded_to};
   }
   return std::nullopt;
 }
@@ -40,9 +40,9 @@ void recall_check::refunded(order_recalled const& past, refund const& e, finding
     price += index < past.tickets.size() ? count(past.tickets[index].price) : 0;
   }
   out.demand(
-      e.order == past.order && e.amount >= 0 && (e.tickets == 0 || e.amount + e.fee == price),
+      e.order == past.order && e.amount >= 0 && (e.tickets.empty() || e.amount + e.fee == price),
       "refund_of_another_amount", past.order);
-  out.demand((left.gone & e.tickets) == 0, "ticket_refunded_twice", past.order);
+  out.demand((left.gone & e.tickets).empty(), "ticket_refunded_twice", past.order);
   left.gone |= e.tickets;
   left.fares -= e.amount + e.fee;
   left.fees += e.fee;

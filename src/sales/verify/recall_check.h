@@ -19,7 +19,7 @@ class recall_check {
     order_id order;
     std::int64_t amount = 0;
     std::int64_t fee = 0;  // negative for fees that go back
-    std::uint64_t tickets = 0;
+    ticket_mask tickets{};
     refund_route route{};
     voucher_id credit{};
   };
@@ -36,7 +36,7 @@ class recall_check {
 
  private:
   struct remainder {
-    std::uint64_t gone = 0;
+    ticket_mask gone{};
     std::int64_t fares = 0;
     std::int64_t fees = 0;
   };

@@ -16,6 +16,7 @@
 #include "identity/abuse/refusals.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/guest_refusals.h"
+#include "identity/accounts/phone_refusals.h"
 #include "identity/accounts/refusals.h"
 #include "identity/accounts/staff_refusals.h"
 #include "planning/catalog_drafts/refusals.h"
@@ -47,7 +48,7 @@ std::span<refusal_id const> all_refusals() {
              kCounterSales, kOrderNotes,  kPayment,         kReports,       kWatch,
              kTaskActions,  kPromo,       kProducts,        kApi,           kFollower,
              kDrivers,      kConnections, kApprovals,       kCompensation,  kAccounting,
-             kImports}) {
+             kImports,      kPhoneSignIn}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -25,7 +25,7 @@ std::vector<calendar_leg> own_calendar_legs(order_view const& order) {
     if (!is_known(sold)) {
       continue;
     }
-    auto const bit = std::uint64_t{1} << i;
+    auto const bit = ticket_bit(i);
     auto const same = std::ranges::find(out, sold, sold_facts_of);
     if (same != out.end()) {
       same->tickets |= bit;
@@ -60,7 +60,7 @@ void take_over_events(std::vector<calendar_leg*> vacated, std::vector<calendar_l
 }  // namespace
 
 std::size_t calendar_leg::first_ticket() const {
-  return static_cast<std::size_t>(std::countr_zero(tickets));
+  return tickets.front();
 }
 
 std::vector<calendar_leg> calendar_legs(std::span<order_view const> orders) {
@@ -79,7 +79,7 @@ std::vector<calendar_leg> calendar_legs(std::span<order_view const> orders) {
         auto const taken =
             leg.tickets & (mask_in(given_back, of) | mask_in(order.replaces->rebooks, of));
         add_to(replaced, order_tickets{of, taken});
-        if (taken != 0 && (leg.tickets & ~mask_in(replaced, of)) == 0) {
+        if (taken.any() && (leg.tickets & ~mask_in(replaced, of)).empty()) {
           vacated.push_back(&leg);
         }
       }

@@ -12,7 +12,7 @@ namespace chepiao::api {
 struct calendar_leg {
   ticket_id id;  // the first ticket that the event ever had
   order_view const* order = nullptr;
-  std::uint64_t tickets = 0;  // bit by bit, also those that are gone
+  ticket_mask tickets{};  // bit by bit, also those that are gone
 
   std::size_t first_ticket() const;
 };

@@ -40,13 +40,13 @@ struct leg_tickets {
 // Of those, the ones that saw a cancellation come first.
 std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t leg) {
   auto out = std::optional<leg_tickets>{};
-  auto not_cancelled = std::uint64_t{0};
+  auto not_cancelled = ticket_mask{};
   for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
-    if (!order.routes[i].status.cancelled) not_cancelled |= std::uint64_t{1} << i;
+    if (!order.routes[i].status.cancelled) not_cancelled.add(i);
   }
-  for (auto const skipped : {order.refunded, not_cancelled, std::uint64_t{0}}) {
+  for (auto const skipped : {order.refunded, not_cancelled, ticket_mask{}}) {
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-      if (order.tickets[i].leg != leg || (skipped >> i & 1U) != 0) {
+      if (order.tickets[i].leg != leg || skipped.has(i)) {
         continue;
       }
       if (!out) {
@@ -67,7 +67,7 @@ std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t 
 bool has_uncompensated_ticket(order_view const& order, std::size_t leg) {
   auto const closed = order.refunded | listed_tickets(order.compensated);
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if (order.tickets[i].leg == leg && (closed >> i & 1U) == 0) return true;
+    if (order.tickets[i].leg == leg && !closed.has(i)) return true;
   }
   return false;
 }

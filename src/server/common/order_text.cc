@@ -35,8 +35,8 @@ void append_ticket(std::string& out,
                    order_view const& order,
                    std::size_t index) {
   auto const& ticket = order.tickets[index];
-  auto const gone = (order.refunded >> index & 1U) != 0;
-  auto const changed = (order.changed >> index & 1U) != 0;
+  auto const gone = order.refunded.has(index);
+  auto const changed = order.changed.has(index);
   out += "{\"ticket_id\":\"";
   append_text(out, ticket_id{.order = order.order, .index = static_cast<std::uint8_t>(index)});
   out += "\",\"passenger\":{";
@@ -65,7 +65,7 @@ void append_ticket(std::string& out,
   out += status_name(changed ? order_status::changed
                      : gone  ? order_status::refunded
                              : order.status);
-  out += (order.checked_in >> index & 1U) != 0 ? "\",\"checked_in\":true}" : "\"}";
+  out += order.checked_in.has(index) ? "\",\"checked_in\":true}" : "\"}";
 }
 
 // Of a change: what the order was given for.
@@ -272,7 +272,7 @@ std::string state_text(order_view const& order) {
   out += "\",\"tickets\":";
   append_number(out, order.tickets.size());
   out += ",\"given_back\":";
-  append_number(out, std::popcount(order.refunded));
+  append_number(out, order.refunded.count());
   out += ",\"total\":";
   append_money(out, order.total, order.money);
   out += ",\"returned\":";

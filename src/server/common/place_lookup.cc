@@ -4,6 +4,7 @@
 
 #include "catalog/timetable/search.h"
 #include "server/common/refusals.h"
+#include "server/common/translated_places.h"
 
 namespace chepiao::api {
 
@@ -14,8 +15,14 @@ result<std::vector<station_id>> stations_named(timetable const& schedule,
   if (!found.empty()) {
     return found;
   }
-  auto const is_unknown = place_index_of(schedule).named(text).empty();
-  return refuse(is_unknown ? refusal_code::unknown_station : refusal_code::ambiguous_station,
+  auto const named = places_named(schedule, text);
+  if (named.size() == 1) {
+    found = resolve_place(schedule, named.front().code);
+  }
+  if (!found.empty()) {
+    return found;
+  }
+  return refuse(named.empty() ? refusal_code::unknown_station : refusal_code::ambiguous_station,
                 std::move(field));
 }
 

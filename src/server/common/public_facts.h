@@ -16,6 +16,7 @@ struct connected_services {
   bool has_mail = false;
   std::string provider_zh = {};  // the single sign-on provider; empty: none
   std::string provider_en = {};
+  bool has_sms = false;
 };
 
 // What the web application is told about this service.

@@ -13,6 +13,8 @@
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/map_link.h"
+#include "platform/i18n/operator_country.h"
+#include "platform/i18n/operator_translations.h"
 #include "platform/i18n/translator.h"
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/card_pdf.h"
@@ -20,6 +22,7 @@
 #include "retail/order_notices/ticket_conditions.h"
 #include "sales/command/expected_times.h"
 #include "sales/event/discounts_by_kind.h"
+#include "sales/journeys/boarding_point.h"
 #include "sales/journeys/leg_title.h"
 #include "sales/journeys/offer_text.h"
 #include "sales/read_model/order_view.h"
@@ -92,7 +95,7 @@ std::int64_t calendar_sequence(std::span<order_view const> orders, instant now) 
   auto const age = std::chrono::floor<seconds>(now - orders.front().created_at);
   auto out = std::max<std::int64_t>(age.count(), 0);
   for (auto const& each : orders) {
-    out += was_ticketed(each.status) ? 1 + std::popcount(each.refunded) : 0;
+    out += was_ticketed(each.status) ? 1 + each.refunded.count() : 0;
   }
   return out;
 }
@@ -119,7 +122,11 @@ struct printed_station {
 
 printed_station printed_names(station_facts const& at, paper_language language) {
   auto const name = translator{language}.place(at.name, at.name_en);
-  auto const& other = language == paper_language::zh ? at.name_en : at.name;
+  // The signs at the stop are in the language of the operator's country.
+  auto const on_signs =
+      translation_of(source_text(at.name, at.name_en), languages_of_operator_country().front())
+          .value_or(at.name);
+  auto const& other = language == paper_language::zh ? at.name_en : on_signs;
   return {.name = name, .other_name = other == name ? "" : other};
 }
 
@@ -180,7 +187,7 @@ paper_order heading_of(order_view const& order, std::string const& operator_name
 
 bool ticket_papers::is_usable(order_view const& order, std::size_t ticket) {
   return ticket < order.tickets.size() && order.status == order_status::ticketed &&
-         (order.refunded >> ticket & 1U) == 0;
+         !order.refunded.has(ticket);
 }
 
 ticket_claims ticket_papers::claims_of(order_view const& order, std::size_t ticket) const {
@@ -248,7 +255,7 @@ paper_ticket ticket_papers::texts_of(order_view const& order,
     std::ranges::move(restriction_notes(rules, t, forfeit, language), std::back_inserter(details));
   }
   // Last, since a long text is cut.
-  auto const place = boarding_point_text(schedule, leg.from.station.id);
+  auto const place = boarding_point_in(schedule, leg.from.station.id, language);
   if (!place.empty()) details.push_back(say("ticket.boarding_point", {{"place", place}}));
   auto const* const stop = schedule.find(leg.from.station.id);
   return {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(ticket)}),
@@ -344,7 +351,7 @@ std::optional<std::string> ticket_papers::card_pdf(order_view const& order,
   if (!card) {
     return std::nullopt;
   }
-  return chepiao::card_pdf(*card, heading_of(order, operator_name), language);
+  return chepiao::card_pdf(*card, heading_of(order, translated(operator_name, language)), language);
 }
 
 paper_order ticket_papers::printed(order_view const& order,
@@ -356,7 +363,7 @@ paper_order ticket_papers::printed(order_view const& order,
 paper_order ticket_papers::printed(std::span<order_view const> orders,
                                    paper_language language,
                                    barcode_form form) const {
-  auto out = heading_of(orders.front(), operator_name);
+  auto out = heading_of(orders.front(), translated(operator_name, language));
   for (auto const& order : orders) {
     auto const taxed = with_earlier_tax(order, earlier_rates, schedule);
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {

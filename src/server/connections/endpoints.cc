@@ -120,6 +120,8 @@ class overview {
         return settings_.has_site();
       case section_id::mail:
         return services_.has_mail;
+      case section_id::sms:
+        return services_.has_sms;
       case section_id::stripe:
       case section_id::alipay:
       case section_id::wechat_pay:
@@ -150,10 +152,12 @@ class overview {
       warn(provider->takes(money) ? "only_refunds" : "wrong_currency",
            !c_.payments.takes(api::method_of(of.brand().value()), money));
     } else if (of.id == section_id::mail) {
-      warn("guests_need_mail",
-           !services_.has_mail && c_.catalog.limits.guest_checkout == sale_limits::guest_rule::on);
+      warn("guests_need_mail", !services_.has_mail && !services_.has_sms &&
+                                   c_.catalog.limits.guest_checkout == sale_limits::guest_rule::on);
       warn("links_need_site", services_.has_mail && !settings_.has_site());
       warn("mail_to_folder", writes_mail_to_folder());
+    } else if (of.id == section_id::sms) {
+      warn("links_need_site", services_.has_sms && !settings_.has_site());
     } else if (of.id == section_id::sandbox) {
       warn("provider_connected",
            !is_overridden && std::ranges::any_of(all_sections(), [this](section const& each) {

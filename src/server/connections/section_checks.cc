@@ -19,6 +19,7 @@
 #include "platform/text/json_members.h"
 #include "retail/payment/provider_check.h"
 #include "server/common/connection_refusals.h"
+#include "server/connections/sms_section.h"
 #include "server/health/heartbeat.h"
 
 namespace chepiao::app::connections {
@@ -124,6 +125,12 @@ test_failure run_test(section const& of,
     }
     case section_id::mail:
       return test_mail(read_mail(values, client, with.time), options.send_to, client, with);
+    case section_id::sms: {
+      auto const provider = read_sms(values, {client, with.time, with.random});
+      // Every call costs money, so saving sends nothing unless it names a number.
+      if (options.is_saved && options.send_to.empty()) return std::nullopt;
+      return send_test_sms(provider, options.send_to, with);
+    }
     case section_id::stripe:
     case section_id::alipay:
     case section_id::wechat_pay: {

@@ -9,7 +9,7 @@ namespace chepiao::app::connections {
 
 struct test_options {
   bool calls_service = true;  // false: a site or a payment provider is only parsed
-  std::string send_to = {};   // the recipient of a test email
+  std::string send_to = {};   // the recipient of a test email or text message
   bool is_saved = false;      // next, if the test passes
 };
 

@@ -288,11 +288,15 @@ api::connected_services public_services(stored_sections const& stored,
   auto const* const mail = in_force(section_id::mail, stored, config);
   auto const has_mail =
       !config.arguments.mail.server.empty() || (mail != nullptr && !mail->empty());
-  if (config.sign_on) return {has_mail, config.sign_on->title_zh, config.sign_on->title_en};
-  if (auto const* const values = in_force(section_id::sign_on, stored, config)) {
-    return {has_mail, value_of(*values, "title_zh"), value_of(*values, "title_en")};
+  auto const* const sms = in_force(section_id::sms, stored, config);
+  auto const has_sms = sms != nullptr && !sms->empty();
+  if (config.sign_on) {
+    return {has_mail, config.sign_on->title_zh, config.sign_on->title_en, has_sms};
   }
-  return {.has_mail = has_mail};
+  if (auto const* const values = in_force(section_id::sign_on, stored, config)) {
+    return {has_mail, value_of(*values, "title_zh"), value_of(*values, "title_en"), has_sms};
+  }
+  return {.has_mail = has_mail, .has_sms = has_sms};
 }
 
 }  // namespace chepiao::app::connections

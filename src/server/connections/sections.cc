@@ -35,6 +35,21 @@ std::vector<section> make_sections() {
             {"oauth_secret", type::text, kAdvanced | kSecret},
             {"oauth_refresh_token", type::text, kAdvanced | kSecret},
             {"oauth_scope", type::text, kAdvanced}}},
+          {section_id::sms,
+           "sms",
+           {{"provider", type::choice, 0, "aliyun", {"aliyun", "twilio"}},
+            {"access_key_id", type::text},
+            {"access_key_secret", type::text, kSecret},
+            {"sign_name", type::text},
+            {"code_template", type::text},
+            {"booking_template", type::text},
+            {"journey_template", type::text},
+            {"account_sid", type::text},
+            {"auth_token", type::text, kSecret},
+            {"from", type::text},
+            {"countries", type::text},
+            {"codes_per_day", type::number, 0, "1000"},
+            {"address", type::url, kAdvanced | kDestination}}},
           {section_id::stripe,
            "stripe",
            {{"secret_key", type::text, kKey},
@@ -63,8 +78,11 @@ std::vector<section> make_sections() {
             {"private_key", type::lines, kKey},
             {"public_key", type::lines, kFileContent},
             {"public_key_id", type::text},
+            {"app_secret", type::text, kSecret | kFileContent},
             only_refunds,
-            {"address", type::url, kApiAddress}}},
+            {"address", type::url, kApiAddress},
+            {"authorize_url", type::url, kAdvanced},
+            {"token_url", type::url, kAdvanced | kDestination}}},
           {section_id::sandbox, "sandbox", {{"enabled", type::flag, 0, "true"}}},
           {section_id::sign_on,
            "sign_on",
@@ -166,6 +184,7 @@ std::string_view overriding_flag(section_id id, serve_arguments const& given) {
       return given.backups ? "--backups" : "";
     case section_id::offsite:
     case section_id::heartbeat:
+    case section_id::sms:
       return "";
   }
   std::unreachable();

@@ -30,7 +30,8 @@ enum class section_id : std::uint8_t {
   sign_on,
   backups,
   offsite,
-  heartbeat
+  heartbeat,
+  sms
 };
 
 enum class field_type : std::uint8_t { text, url, lines, flag, choice, number, time };

@@ -8,6 +8,7 @@
 
 #include "server/common/connection_refusals.h"
 #include "server/connections/section_checks.h"
+#include "server/connections/sms_section.h"
 #include "server/settings/listen_address.h"
 
 namespace chepiao::app::connections {
@@ -191,6 +192,11 @@ void service::use(section_id id, field_values const* values) {
                           : std::make_shared<oidc::sign_on>(
                                 read_sign_on(*values, config().site.get()), deps_.client, with.time,
                                 with.random, deps_.failures));
+  } else if (id == section_id::sms) {
+    deps_.use_sms(values == nullptr
+                      ? nullptr
+                      : std::make_shared<outbound::sms_service const>(read_sms(
+                            *values, {deps_.client, with.time, with.random, &deps_.failures})));
   } else if (id == section_id::mail && values == nullptr) {
     deps_.use_mail(nullptr, {});
   } else if (id == section_id::mail) {

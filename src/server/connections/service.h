@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "notify/outbox/sms.h"
 #include "platform/runtime/live_value.h"
 #include "retail/payment/payment_office.h"
 #include "server/connections/section_readers.h"
@@ -26,6 +27,7 @@ class service {
     live_value<std::shared_ptr<oidc::sign_on>> sign_on;
     std::function<void(std::shared_ptr<outbound::carrier> const&, outbound::mail_address const&)>
         use_mail;
+    std::function<void(std::shared_ptr<outbound::sms_service const>)> use_sms;
     std::function<void()> wake_jobs;
   };
   struct state {

@@ -174,11 +174,12 @@ contract::DashboardRefunds dashboard_refunds(request_context const& c) {
 }
 
 contract::DashboardEmails dashboard_emails(request_context const& c) {
-  if (c.mail == nullptr) return {.sending = false, .failed = bounded_count(0), .waiting = 0};
-  auto const failed = c.mail->list(outbound::letter_state::failed, kNewestFailure, kCountedMax + 1);
+  if (c.outbox == nullptr) return {.sending = false, .failed = bounded_count(0), .waiting = 0};
+  auto const failed =
+      c.outbox->list(outbound::letter_state::failed, kNewestFailure, kCountedMax + 1);
   return {.sending = true,
           .failed = bounded_count(failed.size()),
-          .waiting = c.mail->figures().waiting};
+          .waiting = c.outbox->figures().waiting};
 }
 
 contract::DashboardProviders dashboard_providers(request_context const& c, instant now) {

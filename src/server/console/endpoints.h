@@ -85,6 +85,7 @@ void add_tender_endpoints(endpoint_table&);
 void add_shop_editing_endpoints(endpoint_table&);
 void add_shop_endpoints(endpoint_table&);
 void add_wording_endpoints(endpoint_table&);
+void add_translation_endpoints(endpoint_table&);
 void add_single_departure_endpoints(endpoint_table&);
 
 }  // namespace chepiao::api::console

@@ -41,6 +41,7 @@ request_context::request_context(std::shared_ptr<endpoint_environment const> con
     : public_context{environment, called, std::move(received)},
       leader_services{environment->leader.value()},
       caller{request.caller.account} {
+  if (mail != nullptr && (mail->sends_email() || mail->sms_provider())) outbox = mail;
   if (mail != nullptr && !mail->sends_email()) mail = nullptr;
 }
 

@@ -72,6 +72,7 @@ struct request_context : public_context, leader_services {
                   http::request);
 
   account_id const caller;  // of a protected operation, whose handler runs only if there is one
+  outbound::outbox* outbox = nullptr;  // null without both a mail server and an SMS provider
 };
 
 }  // namespace chepiao::api

@@ -11,7 +11,7 @@
 namespace chepiao::api {
 
 bool has_redirected_emails(request_context const& c, order_id booking) {
-  return std::ranges::count(corrections_of(c.records, booking), std::uint64_t{0},
+  return std::ranges::count(corrections_of(c.records, booking), ticket_mask{},
                             &order_correction::tickets) > 0;
 }
 

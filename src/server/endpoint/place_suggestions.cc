@@ -3,6 +3,7 @@
 #include <boost/json/parse.hpp>
 
 #include "server/common/refusals.h"
+#include "server/common/translated_places.h"
 
 namespace chepiao::api {
 
@@ -21,7 +22,7 @@ contract::PlaceMatch place_match_json(place_match const& place) {
 api_error with_suggestions(timetable const& schedule, refusal const& why, std::string_view text) {
   auto out = api_error{why};
   if (why.code == refusal_code::unknown_station || why.code == refusal_code::ambiguous_station) {
-    auto const places = contract::list_of(place_index_of(schedule).suggest(text), place_match_json);
+    auto const places = contract::list_of(suggested_places(schedule, text), place_match_json);
     out.details["suggestions"] = boost::json::parse(contract::to_json(places));
   }
   return out;

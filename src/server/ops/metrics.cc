@@ -322,8 +322,8 @@ http::response leader_metrics(request_context const& c, metric_sources const& so
   list.counter("chepiao_reader_failures_total", "Answers on a reader's thread that failed.",
                c.readers.failures());
   add_people(list, c.accounts);
-  if (c.mail != nullptr) {
-    add_letters(list, c.mail->figures());
+  if (c.outbox != nullptr) {
+    add_letters(list, c.outbox->figures());
   }
   add_hall(list, c.waiting_rooms);
   add_service_failures(list, c.failures);

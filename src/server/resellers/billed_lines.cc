@@ -74,7 +74,7 @@ class booking_past {
         order.status = order_status::ticketed;
       } else if (each.kind == compensated) {
         std::erase_if(order.compensated,
-                      [&](auto const& part) { return (each.tickets >> part.ticket & 1U) != 0; });
+                      [&](auto const& part) { return each.tickets.has(part.ticket); });
       }
     }
     for (auto const& line : booking_.money) {

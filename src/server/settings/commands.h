@@ -57,6 +57,7 @@ struct serve_arguments {
   std::string listen = "127.0.0.1:8080";
   enum class mode : std::uint8_t { normal, demo };
   mode run = mode::normal;
+  std::string demo_wording;  // JSON for seed_wording(); empty: none
   bool agency_only = false;
   selling_settings selling;  // only those that were given: they override the catalog's
   int io_threads = 0;
@@ -77,6 +78,7 @@ struct serve_arguments {
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
   std::string sandbox = "auto";                   // or "off", "opt-in"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md
+  std::optional<std::filesystem::path> wechat_domain_file;
   std::filesystem::path tls_certificate;
   std::filesystem::path tls_key;
   std::string wire12306;                        // HOST:PORT for existing 12306 clients; empty: none

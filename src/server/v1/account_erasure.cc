@@ -6,8 +6,10 @@
 
 #include "contract/personal_data.h"
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/personal_data.h"
+#include "identity/accounts/sms_codes.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/failure.h"
 #include "platform/db/sql.h"
@@ -17,6 +19,7 @@
 #include "sales/command/counter_refusals.h"
 #include "sales/command/expected_times.h"
 #include "sales/read_model/counter_dues.h"
+#include "server/common/caller.h"
 #include "server/common/leg_facts_text.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
@@ -42,7 +45,7 @@ bool blocks_erasure(timetable const& schedule, order_view const& order, instant 
     return is_known(leg) ? expected_arrival(route) > now : leg.departure.day >= schedule.today(now);
   };
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if (order.status == order_status::ticketed && (order.refunded >> i & 1U) == 0 &&
+    if (order.status == order_status::ticketed && !order.refunded.has(i) &&
         still_runs(order.routes.at(i))) {
       return true;
     }
@@ -53,10 +56,11 @@ bool blocks_erasure(timetable const& schedule, order_view const& order, instant 
 // Guests share their address with each other and with a registered account, whose emails must stay.
 bool is_shared_address(identity const& accounts, account_id account, std::string const& address) {
   constexpr auto kMatchesMax = std::size_t{4};
-  return std::ranges::any_of(accounts.search().find(address, kMatchesMax).found,
-                             [&](customer_match const& each) {
-                               return each.field == matched_field::email && each.account != account;
-                             });
+  return std::ranges::any_of(
+      accounts.search().find(address, kMatchesMax).found, [&](customer_match const& each) {
+        return (each.field == matched_field::email || each.field == matched_field::phone) &&
+               each.account != account;
+      });
 }
 
 // Runs once the account is gone, because one that may not be erased keeps its emails. Neither this
@@ -69,9 +73,9 @@ async_result<void> erase_watch_jobs_and_emails(request_context const& c,
   } catch (sql::error const& e) {
     report_failure("erasing watch jobs", e);
   }
-  if (c.mail == nullptr || address.empty()) return result<void>{};
+  if (c.outbox == nullptr || address.empty()) return result<void>{};
   return async_result<void>::from([&](auto const& done) {
-    c.mail->forget(address, [done](result<void> const&) { done({}); });
+    c.outbox->forget(address, [done](result<void> const&) { done({}); });
   });
 }
 
@@ -90,9 +94,9 @@ async_result<void> erase_agency_data(request_context const& c, account_id accoun
 
 // Blocks until the erasure is recorded.
 async_result<void> erase_from_all_stores(request_context const& c, account_id account) {
-  auto const stored = c.accounts.personal().of(account);
+  auto const stored = c.accounts.accounts().profile_of(account);
   auto const address =
-      stored && !is_shared_address(c.accounts, account, stored->email) ? stored->email : "";
+      stored && !is_shared_address(c.accounts, account, stored->address()) ? stored->address() : "";
   c.erasure.begin(account, address);
   return async_result<void>::from(
              [&](auto done) { c.accounts.personal().erase(account, std::move(done)); })
@@ -107,6 +111,13 @@ async_result<void> erase_own_account(request_context const& c, contract::Farewel
   }
   TRY(check_no_open_orders(c, c.caller));
   if (!body.forfeit.value_or(false)) TRY(check_nothing_to_lose(c, c.caller));
+  if (is_sms_code(body.password)) {
+    auto const check = [&](auto done) {
+      c.accounts.accounts().check_password(c.caller, body.password, visitor_of(c.request),
+                                           std::move(done));
+    };
+    return async_result<void>::from(check).then([&c] { return erase_account(c, c.caller); });
+  }
   auto const start = [&](auto done) {
     c.accounts.sign_in(body.username, body.password, c.request.peer, std::move(done));
   };

@@ -78,7 +78,7 @@ std::string_view journey_status_name(party_journey const& journey) {
 // A compensated ticket can be neither refunded nor changed, so it is not shown as free.
 std::vector<journey_leg> legs_as_shown(found_booking const& booking, party_journey const& journey) {
   auto const is_compensated = [&](ticket_id id) {
-    return (listed_tickets(booking.find(id.order)->compensated) >> id.index & 1U) != 0;
+    return listed_tickets(booking.find(id.order)->compensated).has(id.index);
   };
   auto out = journey.legs;
   for (auto& leg : out) {

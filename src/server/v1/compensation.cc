@@ -8,6 +8,7 @@
 
 #include "platform/base/order_reference.h"
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/operator_translations.h"
 #include "platform/i18n/translator.h"
 #include "retail/documents/card_pdf.h"
 #include "sales/command/compensation_refusals.h"
@@ -175,8 +176,9 @@ async_result<http::response> delay_certificate(request_context const& c,
     auto card = certificate_card(c, *party, in);
     card.is_test = booking.stored.orders.front().is_test;
     auto const reference = to_text(reference_of(booking.id()));
+    auto const operator_name = translated(ticket_documents(c).operator_name, in);
     auto const heading = paper_order{.number = to_text(booking.id()),
-                                     .operator_name = ticket_documents(c).operator_name,
+                                     .operator_name = operator_name,
                                      .tickets = {},
                                      .reference = reference};
     return file_response(card_pdf(card, heading, in), "application/pdf", reference + "-delay.pdf");

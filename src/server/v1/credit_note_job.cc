@@ -20,7 +20,7 @@ bool correct_invoice(invoice_issuer const& issuer,
                      order_store& store,
                      paper_invoice const& invoice) {
   auto const order = store.find(parse_order_id(invoice.order).value_or(order_id{}));
-  if (!order || (order->refunded == 0 && order->returned == minor_units{})) return false;
+  if (!order || (order->refunded.empty() && order->returned == minor_units{})) return false;
   auto booking = store.find_booking(order->order).value_or(stored_booking{});
   auto orders = std::vector<order_view>{};
   for (auto& each : booking.orders) {

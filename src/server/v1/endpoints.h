@@ -45,6 +45,7 @@ void add_device_sign_in_endpoints(endpoint_table&);
 void add_erasure_endpoints(endpoint_table&);
 void add_own_account_endpoints(endpoint_table&);
 void add_personal_data_endpoints(endpoint_table&);
+void add_phone_sign_in_endpoints(endpoint_table&);
 void add_provider_sign_in_endpoints(
     endpoint_table&,
     live_value<std::shared_ptr<oidc::sign_on>> const&);  // null: there is no provider

@@ -26,6 +26,7 @@
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/v1/contact_address.h"
 #include "server/v1/endpoints.h"
 
 namespace chepiao::api::v1 {
@@ -42,7 +43,7 @@ result<void> check_other_checkouts(request_context const& c,
                                    std::string_view peer) {
   auto const profile = c.accounts.accounts().profile_of(account);
   if (!profile) return refuse(refusal_code::unauthenticated);
-  auto others = c.accounts.checkouts().with_email(profile->email, kSiblingGuestsMax);
+  auto others = c.accounts.checkouts().with_address(profile->address(), kSiblingGuestsMax);
   std::erase_if(others, [&](account_id other) {
     auto const from = c.accounts.customers().last_sign_in_of(other);
     return other == account || !from || subscriber_of(from->address) != subscriber_of(peer);
@@ -112,9 +113,9 @@ http::handler with_guest_scope(endpoint_table const& table, route_row& row) {
 
 }  // namespace
 
-// Without email a guest would have no way back to the order.
+// Without email or text messages a guest would have no way back to the order.
 result<void> check_guest_checkout_on(request_context const& c) {
-  return c.catalog.limits.guest_checkout == sale_limits::guest_rule::on && c.mail != nullptr
+  return c.catalog.limits.guest_checkout == sale_limits::guest_rule::on && c.outbox != nullptr
              ? result<void>{}
              : refuse(refusal_code::guest_checkout_off);
 }
@@ -156,7 +157,7 @@ result<std::vector<stored_order>> guest_orders(request_context const& c, guest_g
 
 result<void> confirm_bookings_again(request_context const& c, guest_grant const& grant) {
   auto const profile = c.accounts.accounts().profile_of(grant.account);
-  if (c.mail == nullptr || !profile) return {};
+  if (!profile || !can_reach(c, profile->address())) return {};
   auto const orders = TRY(guest_orders(c, grant));
   auto confirmed = std::set<order_id>{};
   for (auto const& order : orders) {
@@ -166,8 +167,9 @@ result<void> confirm_bookings_again(request_context const& c, guest_grant const&
         std::ranges::count(booking.orders, order_status::ticketed, &stored_order::status) > 0;
     // The old address may have got the news of a cancellation.
     auto const write = has_tickets ? confirmation_email : guest_link_email;
-    auto email = write(c.accounts, c.orders, c.catalog, booking, {profile->email, profile->speaks});
-    TRY(await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); }));
+    auto email =
+        write(c.accounts, c.orders, c.catalog, booking, {profile->address(), profile->speaks});
+    TRY(await_result<void>([&](auto done) { c.outbox->post(std::move(email), std::move(done)); }));
   }
   return {};
 }
@@ -183,12 +185,13 @@ result<void> replace_guest_email(request_context const& c, email_change change) 
   auto const before = c.accounts.accounts().profile_of(change.account);
   TRY(await_result<void>(
       [&](auto done) { c.accounts.checkouts().correct_email(change, std::move(done)); }));
-  if (c.mail == nullptr || !before || before->email == change.address) return {};
+  if (c.outbox == nullptr || !before || before->address() == change.address) return {};
   // Only those of these bookings, or a guest could drop anybody's emails by naming their address.
   auto topics = std::vector<std::string>{};
   std::ranges::transform(change.bookings, std::back_inserter(topics), topic_of_booking);
-  return await_result<void>(
-      [&](auto done) { c.mail->drop_topics(std::move(topics), before->email, std::move(done)); });
+  return await_result<void>([&](auto done) {
+    c.outbox->drop_topics(std::move(topics), before->address(), std::move(done));
+  });
 }
 
 void restrict_guests(endpoint_table& table) {

@@ -19,10 +19,6 @@
 namespace chepiao::api::v1 {
 namespace {
 
-bool is_set(std::uint64_t bits, std::size_t index) {
-  return (bits >> index & 1U) != 0;
-}
-
 std::string invoice_name(coded_name const& of, language in) {
   auto const name = offer_text{in}.name(of);
   auto const english = offer_text{language::en}.name(of);
@@ -164,9 +160,9 @@ std::vector<invoice_line> lines_of(order_view const& o, timetable const& schedul
   }
   auto given_back = minor_units{};
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
-    if (!is_set(o.refunded, i)) {
+    if (!o.refunded.has(i)) {
       add_ticket_lines(out, o, i, schedule, in);
-    } else if (!is_set(o.changed, i)) {
+    } else if (!o.changed.has(i)) {
       given_back += o.tickets[i].price;
     }
   }

@@ -147,7 +147,7 @@ std::string invoice_maker::credit_text(order_view const& order, paper_invoice co
     return invoice_text("invoice.compensation", open.in);
   }
   auto text =
-      invoice_text(order.changed != 0 ? "invoice.change_or_refund" : "invoice.refund", open.in);
+      invoice_text(order.changed.any() ? "invoice.change_or_refund" : "invoice.refund", open.in);
   // After a shortened list, it is unknown which tickets are new.
   if (rides.empty() || credited_.contains("…;")) return text;
   if (rides.size() > kNamedMax) {

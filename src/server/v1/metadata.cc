@@ -11,25 +11,23 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/search.h"
 #include "catalog/timetable/service_mode.h"
-#include "contract/schemas/RewordedTexts.h"
 #include "contract/search.h"
 #include "contract/wording.h"
 #include "planning/catalog_versions/product_warnings.h"
 #include "platform/base/currency_digits.h"
-#include "platform/crypto/hash.h"
 #include "platform/i18n/map_link.h"
 #include "platform/i18n/operator_wording.h"
-#include "platform/text/byte_view.h"
-#include "platform/text/hex.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/payment_minimum.h"
 #include "sales/offer/order_size.h"
 #include "server/common/fare_offers.h"
 #include "server/common/payment_names.h"
+#include "server/common/translated_places.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/paging.h"
 #include "server/endpoint/place_suggestions.h"
 #include "server/v1/endpoints.h"
+#include "server/v1/shop_texts.h"
 #include "server/v1/traveller_body.h"
 
 // The public settings, the reworded texts and the stations.
@@ -144,11 +142,13 @@ result<contract::Settings> get_settings(public_context const& c) {
       .demo = facts.demo,
       .agency_only = facts.agency_only,
       .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
-      .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && connected.has_mail,
+      .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on &&
+                        (connected.has_mail || connected.has_sms),
       .sends_email = connected.has_mail,
       .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
   out.country = c.catalog.country;
+  out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;
   out.replaced = facts.is_replaced.get();
   out.languages = contract::list_of(offered_languages(), language_code);
@@ -157,6 +157,7 @@ result<contract::Settings> get_settings(public_context const& c) {
     auto const least = payment::payment_minimum(method, c.schedule.money);
     if (least > minor_units{}) minimums.emplace_back(api::name_of(method), count(least));
   }
+  out.wechat_jsapi = c.offered_payments.takes_wechat_jsapi(c.schedule.money);
   add_passenger_types(out, c.catalog);
   add_product_kinds(out, c.catalog, today);
   if (facts.demo) {
@@ -175,15 +176,8 @@ result<contract::Settings> get_settings(public_context const& c) {
 result<http::response> get_reworded_texts(public_context const& c) {
   auto const in = parse_language(c.path());
   if (!in) return refuse(refusal_code::not_found, "language");
-  auto const wording = current_wording();
-  auto out = contract::RewordedTexts{};
-  for (auto const& [key, text] : wording->texts(*in)) {
-    if (key.starts_with("shop.") || key.starts_with("names.") || key.starts_with("errors.")) {
-      out.texts.emplace_back(key, text);
-    }
-  }
-  auto const body = std::make_shared<std::string const>(contract::to_json(out));
-  return tagged_answer(c.request, '"' + to_hex(sha256_of(bytes_of(*body))) + '"', body);
+  auto const texts = shop_texts_in(*in);
+  return tagged_answer(c.request, texts.etag, texts.json);
 }
 
 result<contract::Stations> search_stations(public_context const& c,
@@ -191,8 +185,8 @@ result<contract::Stations> search_stations(public_context const& c,
   auto const& places = place_index_of(c.schedule);
   auto const text = query.q.value_or("");
   auto const wanted = query.limit.as<std::size_t>() + 1;
-  auto const found =
-      text.empty() ? busiest_stations(c.schedule, wanted) : find_stations(c.schedule, text, wanted);
+  auto const found = text.empty() ? busiest_stations(c.schedule, wanted)
+                                  : stations_matching(c.schedule, text, wanted);
   auto page = paginate(found, {query.limit}, [&](station_id id) {
     auto const& each = *c.schedule.find(id);
     auto item = contract::Station{.code = each.code,
@@ -211,14 +205,14 @@ result<contract::Stations> search_stations(public_context const& c,
     }
     return item;
   });
-  auto const named = places.named(text);
+  auto const named = places_named(c.schedule, text);
   auto out = contract::Stations{.stations = std::move(page.items),
                                 .more = page.next.has_value(),
                                 .ambiguous = named.size() > 1,
                                 .suggestions = {}};
   if (named.size() == 1) out.match = place_match_json(named.front());
   if (out.ambiguous || (named.empty() && found.empty())) {
-    out.suggestions = contract::list_of(places.suggest(text), place_match_json);
+    out.suggestions = contract::list_of(suggested_places(c.schedule, text), place_match_json);
   }
   return out;
 }

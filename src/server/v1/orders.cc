@@ -37,8 +37,9 @@ result<contract::Booking> get_own_booking(request_context const& c) {
   auto const booking = TRY(booking_in_path(c, c.caller, sales_channel::web));
   auto out = booking_json(c, booking);
   if (is_guest_caller(c.request.caller)) {
-    if (auto const guest = c.accounts.accounts().profile_of(c.caller))
-      out.guest_email = guest->email;
+    if (auto const guest = c.accounts.accounts().profile_of(c.caller)) {
+      (guest->address() == guest->email ? out.guest_email : out.guest_phone) = guest->address();
+    }
   }
   return out;
 }

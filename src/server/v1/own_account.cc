@@ -35,7 +35,8 @@ result<contract::Me> get_me(request_context const& c) {
                       .language = language_code(found->speaks),
                       .second_factor = c.accounts.factors().has(c.caller),
                       .common_password = c.accounts.customers().has_common_password(c.caller),
-                      .created_at = {found->created_at, seconds{0}}};
+                      .created_at = {found->created_at, seconds{0}},
+                      .sign_in_phone = contract::unless_empty(found->phone)};
 }
 
 async_result<contract::Me> change_me(request_context const& c, contract::MeChange const& body) {

@@ -17,6 +17,7 @@
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/payment_json.h"
+#include "server/v1/wechat_sheet.h"
 
 // Payments, their providers' notifications, and balances.
 
@@ -63,6 +64,7 @@ struct payment_input {
   payment_id id;
   payment_method method;
   payment::buyer::device device;
+  bool is_inside_wechat;
   sales::request_key key;
 };
 
@@ -79,7 +81,9 @@ result<payment_input> read_payment(request_context const& c) {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }
   auto const device = fields.has("device") ? TRY(fields.text("device", kWordBytesMax)) : "computer";
-  if (device != "computer" && device != "phone") {
+  auto const is_inside_wechat = device == "wechat" && *method == payment_method::wechat_pay &&
+                                c.payments.takes_wechat_jsapi(c.schedule.money);
+  if (device != "computer" && device != "phone" && !is_inside_wechat) {
     return refuse(refusal_code::invalid_field, "device");
   }
   return payment_input{.order = order,
@@ -87,6 +91,7 @@ result<payment_input> read_payment(request_context const& c) {
                        .method = *method,
                        .device = device == "phone" ? payment::buyer::device::phone
                                                    : payment::buyer::device::computer,
+                       .is_inside_wechat = is_inside_wechat,
                        .key = request_key_of(key, c.request, canonical_text(body))};
 }
 
@@ -94,7 +99,7 @@ result<payment_input> read_payment(request_context const& c) {
 async_result<contract::Payment> open_with_provider(request_context const& c,
                                                    open_payment_view const& p,
                                                    order_id booking,
-                                                   payment::buyer::device device) {
+                                                   payment_input const& input) {
   auto const provider = c.payments.find(*brand_of(p.method));
   if (!provider) return refuse(refusal_code::invalid_field, "method");  // it was just removed
   auto charge = charge_of(p);
@@ -114,7 +119,11 @@ async_result<contract::Payment> open_with_provider(request_context const& c,
       return out;
     });
   };
-  auto const start = [&c, provider, charge, device] {
+  // The provider learns of such a payment only in openWeChatSheet.
+  if (input.is_inside_wechat) {
+    return render({.is = payment::way_to_pay::form::page, .text = provider->authorize(charge).url});
+  }
+  auto const start = [&c, provider, charge, device = input.device] {
     auto const payer = calling_buyer(c, device);
     return async_result<payment::way_to_pay>::from([&](auto const& done) {
       provider->create(charge, payer, [done](auto const& way) {
@@ -134,7 +143,7 @@ async_result<http::response> begun_payment_response(request_context const& c,
   return async_result<money_under_way>::from(find)
       .then([&c, input, booking = decided.order.booking()](money_under_way const& found) {
         if (!found.open.empty() && found.open[0].payment == input.id) {
-          return open_with_provider(c, found.open[0], booking, input.device);
+          return open_with_provider(c, found.open[0], booking, input);
         }
         return find_own_payment(c, input.id).then([&c](payment_view const& over) {
           return result<contract::Payment>{payment_json(c, over)};
@@ -300,6 +309,7 @@ void add_payment_endpoints(endpoint_table& table) {
   table.add_callback<op::payOrder>(pay_own_order);
   table.add_callback<op::takePaymentNotice>(take_payment_notice);
   table.add<op::getPayment>(get_payment);
+  table.add<op::openWeChatSheet>(open_wechat_sheet);
   table.add<op::getBalance>(get_balance);
 }
 

@@ -63,7 +63,7 @@ std::vector<contract::TicketActions> ticket_actions_json(public_context const& c
   for (auto const& order : booking.orders) {
     for (auto i = std::size_t{0};
          order.status == order_status::ticketed && i < order.tickets.size(); ++i) {
-      if ((order.refunded >> i & 1U) != 0) continue;
+      if (order.refunded.has(i)) continue;
       auto const id = ticket_id{order.order, static_cast<std::uint8_t>(i)};
       auto const found = std::ranges::find(known, id, &ticket_actions::ticket);
       out.push_back(

@@ -12,6 +12,7 @@
 #include "platform/render/qr_code.h"
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
+#include "sales/offer/order_size.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
@@ -24,7 +25,6 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr auto kTicketCodeSide = 240;
-constexpr auto kTicketNumberMax = std::size_t{64};
 
 enum class ticket_code : std::uint8_t { aztec, qr };
 enum class ticket_file : std::uint8_t { pdf, calendar };
@@ -43,7 +43,7 @@ async_result<http::response> get_ticket_code(request_context const& c,
                                              result<contract::TicketCodeQuery> const& input) {
   auto const id = TRY(order_id_in_path(c));
   auto const number = parse_integer<std::size_t>(c.path(1)).value_or(0);
-  if (number < 1 || number > kTicketNumberMax) return refuse(refusal_code::unknown_ticket);
+  if (number < 1 || number > kOrderTicketsMax) return refuse(refusal_code::unknown_ticket);
   auto const form = barcode_form_named(TRY(input).format);
   auto const draw = [&c, index = number - 1,
                      form](order_view const& order) -> result<http::response> {

@@ -14,6 +14,7 @@
 #include "sales/availability/published_leg.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"
+#include "sales/offer/order_size.h"
 #include "sales/offer/sale_terms.h"
 #include "server/common/stretch.h"
 #include "server/contract/money.h"
@@ -23,14 +24,13 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kTermsPricesMax = std::size_t{64};  // the tickets of one order
 constexpr auto kTermsPriceMax = std::int64_t{1'000'000'000'000};
 
 result<std::vector<minor_units>> read_terms_prices(std::string_view rest, char const* field) {
   auto out = std::vector<minor_units>{};
   while (!rest.empty()) {
     auto const price = parse_integer<std::int64_t>(take_field(rest, ','));
-    if (!price || *price < 0 || *price > kTermsPriceMax || out.size() == kTermsPricesMax) {
+    if (!price || *price < 0 || *price > kTermsPriceMax || out.size() == kOrderTicketsMax) {
       return refuse(refusal_code::invalid_field, field);
     }
     out.push_back(minor_units{*price});

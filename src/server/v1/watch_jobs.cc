@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/search.h"
 #include "contract/watch.h"
 #include "platform/base/await_result.h"
 #include "platform/text/ascii.h"
@@ -21,6 +22,7 @@
 #include "sales/read_model/order_view.h"
 #include "server/common/caller.h"
 #include "server/common/place_lookup.h"
+#include "server/common/refusals.h"
 #include "server/common/stretch.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
@@ -49,7 +51,11 @@ result<std::int32_t> watch_minute(std::string_view text, std::string const& fiel
 api_result<void> check_watched_place(timetable const& schedule,
                                      std::string_view text,
                                      std::string field) {
-  auto const found = stations_named(schedule, text, std::move(field));
+  auto found = stations_named(schedule, text, field);
+  // A job keeps the text, so a translated name, which may change, will not do.
+  if (found && resolve_place(schedule, text).empty()) {
+    found = refuse(refusal_code::unknown_station, std::move(field));
+  }
   if (!found) return std::unexpected{with_suggestions(schedule, found.error(), text)};
   return {};
 }
@@ -210,7 +216,7 @@ class watched_tickets {
     auto stored = id ? c_.orders.find(*id) : std::nullopt;
     if (!stored) return std::nullopt;
     auto const order = view_of(*std::move(stored));
-    if (order.changed != 0 && latest_.empty()) {
+    if (order.changed.any() && latest_.empty()) {
       for (auto& each : c_.orders.orders_of(c_.caller, "", kOrdersMax).orders) {
         latest_.push_back(view_of(std::move(each)));
       }

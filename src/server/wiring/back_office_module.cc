@@ -1,6 +1,7 @@
 #include "server/wiring/back_office_module.h"
 
 #include "back_office/order_notes/staff_note_keys.h"
+#include "server/wiring/demo_wording.h"
 #include "server/wiring/pipeline_journal.h"
 
 namespace chepiao::app {
@@ -25,7 +26,11 @@ back_office_module::back_office_module(module_environment const& env,
       reporting{env.config.folder, env.catalog, log, basis},
       note_cipher{staff_note_keys(accounts), env.random},
       counter{records, note_cipher, reporting.sums, sales},
-      sales_{sales} {}
+      sales_{sales} {
+  if (auto const& json = env.config.arguments.demo_wording; !json.empty()) {
+    seed_wording(wording, json);
+  }
+}
 
 void back_office_module::start() {
   counter.shifts.limit_to(sales_.figures().durable_seq);

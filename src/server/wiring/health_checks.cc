@@ -235,6 +235,11 @@ health::check_list health_checks(server& s) {
                      "Check the mail server, and its account under Go live. Emails wait for up "
                      "to 30 days."},
                     [&s] { return s.notify.post.has_mail(); }),
+      service_check(s, "sms", {"短信服务", "SMS provider"},
+                    {"请检查短信账户的余额，以及上线准备中的密钥和模板。",
+                     "Check the balance of the SMS account, and its keys and templates under Go "
+                     "live."},
+                    [&s] { return s.notify.post.box().sms_provider() != nullptr; }),
       provider_check(s, payment::brand::stripe, {"Stripe", "Stripe"}),
       provider_check(s, payment::brand::alipay, {"支付宝", "Alipay"}),
       provider_check(s, payment::brand::wechat_pay, {"微信支付", "WeChat Pay"}),

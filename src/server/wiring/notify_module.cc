@@ -38,9 +38,18 @@ notify_module::notify_module(module_environment const& env,
 
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {
   auto out = post.channels().recipients(account, kind);
-  auto const profile = post.has_mail() ? accounts_.accounts().profile_of(account) : std::nullopt;
-  if (profile && profile->is_email_confirmed) {
-    out.push_back({.address = profile->email, .speaks = profile->speaks});
+  auto const& box = post.box();
+  if (!box.sends_email() && !box.sms_provider()) return out;
+  auto const profile = accounts_.accounts().profile_of(account);
+  if (!profile || !profile->has_usable_address()) return out;
+  auto const& address = profile->address();
+  // Watch jobs cost nothing to start, so only what they book is worth a text message.
+  auto const is_about_search = kind == outbound::letter_kind::seats_seen ||
+                               kind == outbound::letter_kind::watch_stopped ||
+                               kind == outbound::letter_kind::watch_disrupted;
+  if (outbound::is_phone_number(address) ? !is_about_search && box.reaches(address)
+                                         : box.sends_email()) {
+    out.push_back({.address = address, .speaks = profile->speaks});
   }
   return out;
 }

@@ -21,7 +21,8 @@ class notify_module final : public server_module {
 
   outbound::outbox* mail() const { return mail_; }  // see sends_email()
   own_channels& channels() { return post.channels(); }
-  // The account's push channels, and its email address if that is confirmed. Reads the database.
+  // The account's push channels, and its confirmed email address or else its phone. Reads the
+  // database.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);
 
   post_office post;

@@ -12,6 +12,7 @@
 #include "platform/base/await_result.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
+#include "platform/i18n/operator_translations.h"
 #include "platform/text/byte_view.h"
 #include "server/settings/mail_setup.h"
 
@@ -76,7 +77,7 @@ void post_office::send_now(std::string const& to,
                            outbound::email_content const& content,
                            std::string id,
                            outbound::carrier::on_receipt done) {
-  auto const signature = operator_name_();
+  auto const signature = translated(operator_name_(), in);
   auto head = outbound::mail_head{.from = from_.get(),
                                   .to = outbound::mail_address_in(to).value(),
                                   .at = time_.now(),

@@ -112,6 +112,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_own_account_endpoints(table);
   v1::add_payment_endpoints(table);
   v1::add_personal_data_endpoints(table);
+  v1::add_phone_sign_in_endpoints(table);
   v1::add_provider_sign_in_endpoints(table, s.sign_in.provider);
   v1::add_realtime_endpoints(table, s.realtime.alerts);
   v1::add_search_endpoints(table);
@@ -191,6 +192,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_shop_endpoints(table);
   console::add_shop_editing_endpoints(table);
   console::add_wording_endpoints(table);
+  console::add_translation_endpoints(table);
   console::add_single_departure_endpoints(table);
   console::add_breakdown_endpoints(table);
   console::add_role_limit_endpoints(table);

@@ -127,6 +127,7 @@ server::server(server_config settings, server_overrides overrides)
                  .payments = payments.counter,
                  .sign_on = sign_in.provider,
                  .use_mail = std::bind_front(&post_office::use_mail, &notify.post),
+                 .use_sms = std::bind_front(&outbound::outbox::set_sms, &notify.post.box()),
                  .wake_jobs = [this] { jobs.wake(); }}},
       agencies{env,           sales.writer,
                read_model,    accounts,

@@ -9,6 +9,7 @@
 #include "platform/base/enum_table.h"
 #include "platform/base/order_reference.h"
 #include "sales/event/tender_names.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::agency {
 namespace {
@@ -70,7 +71,7 @@ TEST_F(disrupted_party, hears_which_train_is_late_and_of_its_whole_journey) {
 }
 
 TEST_F(disrupted_party, that_was_split_hears_only_of_its_own_tickets) {
-  order_.refunded = 0b1010;
+  order_.refunded = ticket_bits(0b1010);
   auto const refund = event_of(disruption_kind::refunded_by_staff, 20'000);
   EXPECT_FALSE(message(refund, std::array{passenger_id{1}}));
   auto const told = message(refund, std::array{passenger_id{2}}).value();
@@ -83,10 +84,11 @@ TEST_F(disrupted_party, that_was_split_hears_of_a_move_of_tickets_from_several_o
   second.order = {7, 2};
   auto moved = order_;
   moved.order = {7, 3};
-  moved.replaces = exchange{.order = kSoldOrder, .tickets = {0}, .others = {{second.order, 0b10}}};
+  moved.replaces =
+      exchange{.order = kSoldOrder, .tickets = {0}, .others = {{second.order, ticket_bits(0b10)}}};
   auto move = event_of(disruption_kind::moved);
   move.order = kSoldOrder;
-  move.tickets = 0b1;
+  move.tickets = ticket_bits(0b1);
   move.other = moved.order;
   auto const booking = stored_booking{.orders = {order_, second, moved}, .money = {}};
   auto const report = report_disruption(move, booking, std::array{passenger_id{2}}).value();
@@ -111,9 +113,9 @@ TEST(disruption_digest, fits_an_email_and_counts_what_it_leaves_out) {
 
 TEST_F(disrupted_party, hears_whose_ticket_was_refunded_on_which_train) {
   sale_.passengers = {passenger_id{1}, passenger_id{2}};
-  order_.refunded = 0b1001;  // the first passenger's is from an earlier refund
+  order_.refunded = ticket_bits(0b1001);  // the first passenger's is from an earlier refund
   auto refund = event_of(disruption_kind::refunded_by_staff, 20'000);
-  refund.tickets = 0b1000;
+  refund.tickets = ticket_bits(0b1000);
   auto const told = message(refund).value();
   EXPECT_EQ(told.title_en, "PNR HX4R2T, G5 on 2026-11-25: refunded by staff");
   EXPECT_THAT(told.text_en,
@@ -129,7 +131,7 @@ TEST_F(disrupted_party, hears_whose_ticket_was_refunded_on_which_train) {
 }
 
 TEST_F(disrupted_party, hears_what_holds_now_of_an_event_that_was_overtaken) {
-  order_.refunded = 0b1111;
+  order_.refunded = ticket_bits(0b1111);
   order_.status = order_status::refunded;
   auto const told = message(event_of(disruption_kind::running_again)).value();
   EXPECT_EQ(told.text_zh, "已没有有效的车票或座位。");
@@ -148,7 +150,7 @@ TEST_F(disrupted_party, hears_the_old_time_of_a_train_that_leaves_earlier) {
 }
 
 TEST_F(disrupted_party, hears_the_old_train_when_it_is_moved_to_an_earlier_one) {
-  order_.refunded = order_.changed = 0b1100;
+  order_.refunded = order_.changed = ticket_bits(0b1100);
   auto const told = message(event_of(disruption_kind::moved)).value();
   EXPECT_THAT(told.title_en, testing::EndsWith(" earlier"));
   EXPECT_THAT(told.text_en, HasSubstr("Before: G5 2026-11-25 Beijing 12:00 → Nanjing 15:00\n"));
@@ -189,14 +191,14 @@ TEST_F(disrupted_party, is_offered_no_free_refund_of_another_train_with_its_comp
               HasSubstr("tickets for G1 on 2026-11-25"));
   order_.compensated = {{3, minor_units{100}}};
   auto paid = event_of(disruption_kind::compensation_paid, 100);
-  paid.tickets = 0b1000;
+  paid.tickets = ticket_bits(0b1000);
   EXPECT_EQ(disruption_body(message(paid).value()).at("feeFree"), false);
 }
 
 TEST_F(disrupted_party, hears_whose_fee_was_returned_only_if_that_is_clear) {
   sale_.passengers = {passenger_id{1}, passenger_id{2}};
   order_.routes[0].fee_free = true;
-  order_.refunded = 0b1000;
+  order_.refunded = ticket_bits(0b1000);
   auto const fee = event_of(disruption_kind::fee_returned, 500);
   auto const named = message(fee).value();
   EXPECT_EQ(named.title_en, "PNR HX4R2T, G5 on 2026-11-25: fee returned");
@@ -204,7 +206,7 @@ TEST_F(disrupted_party, hears_whose_fee_was_returned_only_if_that_is_clear) {
   EXPECT_THAT(named.text_en, Not(HasSubstr("G1")));
   EXPECT_EQ(disruption_body(named).at("feeFree"), false);
 
-  order_.refunded = 0b1100;
+  order_.refunded = ticket_bits(0b1100);
   auto const unclear = message(fee).value();
   EXPECT_EQ(unclear.title_en, "PNR HX4R2T: fee returned");
   EXPECT_THAT(unclear.details, HasSubstr(R"("affected":[])"));
@@ -213,7 +215,7 @@ TEST_F(disrupted_party, hears_whose_fee_was_returned_only_if_that_is_clear) {
 
 TEST_F(disrupted_party, hears_who_is_on_the_late_train) {
   sale_.passengers = {passenger_id{1}, passenger_id{2}};
-  order_.refunded = 0b0110;
+  order_.refunded = ticket_bits(0b0110);
   order_.routes[3].status.arrival_delay = seconds{600};
   for (auto const kind : {disruption_kind::delayed, disruption_kind::compensation_due}) {
     EXPECT_THAT(message(event_of(kind)).value().details, HasSubstr(R"("passengers":[2])"));

@@ -142,7 +142,7 @@ class departure_board : public testing::Test {
       auto const order = d.machine.find_order(id).value_or(order_view{});
       for (auto i = 0U; order.status == order_status::ticketed && i < order.tickets.size(); ++i) {
         auto const& t = order.tickets[i];
-        auto const count = (order.refunded >> i & 1U) == 0 ? 1 : 0;
+        auto const count = !order.refunded.has(i) ? 1 : 0;
         sold[t.departure] += count;
         for (auto at = position(t.from); at < position(t.to); ++at) {
           by_segment[{t.departure, at}] += count;

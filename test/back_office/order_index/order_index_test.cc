@@ -13,6 +13,7 @@
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
 #include "test/sales/read_model/changed_booking.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test::order_index_tests {
 namespace {
@@ -100,7 +101,7 @@ TEST_P(order_index, follows_a_provider_payment_to_its_payout) {
   auto const payout = entries(kFirst).back();
   EXPECT_EQ(std::tuple(payout.amount, payout.method, payout.staff),
             std::tuple(minor_units{50}, std::optional{payment_method::stripe}, kStaff));
-  EXPECT_EQ(orders_of_departure(index(), kTrain).at(0).checked_in, 0b10U);
+  EXPECT_EQ(orders_of_departure(index(), kTrain).at(0).checked_in, ticket_bits(0b10));
   EXPECT_EQ(ids_of(find_orders(index(), {.payment = kPayment}, 9)), std::vector{kFirst});
 }
 

@@ -179,6 +179,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
       ALTER TABLE installation DROP COLUMN was_set_up; ALTER TABLE travellers DROP COLUMN category;
       ALTER TABLE accounts DROP COLUMN is_password_common; DROP TABLE second_factor_roles;
       ALTER TABLE sessions DROP COLUMN signed_in_at; ALTER TABLE sessions DROP COLUMN by_provider;
+      DROP TABLE sms_codes; ALTER TABLE phones DROP COLUMN verified_at;
       DROP TABLE invitations; DROP TABLE imported_records; PRAGMA user_version = 4;
       UPDATE travellers SET name = x'00' WHERE passenger = )sql" +
       std::to_string(static_cast<std::int64_t>(damaged)));

@@ -66,7 +66,8 @@ TEST_F(last_sign_ins, start_from_the_sessions_of_an_older_database) {
       "ALTER TABLE travellers DROP COLUMN category;"
       "ALTER TABLE accounts DROP COLUMN is_password_common; DROP TABLE second_factor_roles;"
       "ALTER TABLE sessions DROP COLUMN signed_in_at; ALTER TABLE sessions DROP COLUMN by_provider;"
-      "DROP TABLE imported_records;"
+      "DROP TABLE imported_records; DROP TABLE sms_codes; ALTER TABLE phones DROP COLUMN "
+      "verified_at;"
       "DROP TABLE last_sign_ins; DROP TABLE pending_travellers; DROP TABLE invitations; PRAGMA "
       "user_version = 5");
   world.open();

@@ -104,6 +104,7 @@ TEST_F(files, let_pages_load_from_here_only) {
   auto const policy = get("/").header("content-security-policy").value_or("");
   EXPECT_TRUE(policy.starts_with("default-src 'self'; "));
   EXPECT_NE(policy.find("frame-ancestors 'none'"), std::string::npos);
+  EXPECT_NE(policy.find("frame-src 'self' weixin:"), std::string::npos);
   EXPECT_EQ(get("/").header("referrer-policy"), "strict-origin");
 }
 

@@ -313,7 +313,7 @@ TEST_F(letters_about_orders, say_before_the_options_who_has_lost_a_wheelchair_se
   auto update = update_of(store_.find_booking(order_number(1)).value(),
                           {{.kind = letter_kind::schedule_changed,
                             .order = order_number(1),
-                            .tickets = 1,
+                            .tickets = ticket_bit(0),
                             .is_swap = true}},
                           *catalog_.current());
   update.products.products.push_back(
@@ -848,7 +848,7 @@ TEST_F(letters_about_products, send_nobody_to_the_counter_whose_refund_all_goes_
   buy_partly_by_voucher();
   auto update = update_about({.kind = letter_kind::order_refunded,
                               .order = order_,
-                              .tickets = 1,
+                              .tickets = ticket_bit(0),
                               .amount = minor_units{600}});
   update.money.front().method = payment_method::counter;
   update.split = {{{.method = payment_method::stripe}, minor_units{600}}};

@@ -9,6 +9,7 @@
 #include "retail/trips/trip_feed.h"
 #include "retail/trips/trip_list.h"
 #include "test/support/manual_clock.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::trips {
 namespace {
@@ -41,11 +42,11 @@ TEST(upcoming_trip, lasts_until_two_hours_after_its_last_arrival) {
 
 TEST(upcoming_trip, keeps_a_refunded_ticket_only_if_its_train_is_cancelled) {
   auto order = return_trip();
-  order.refunded = 0b01;
+  order.refunded = ticket_bits(0b01);
   EXPECT_EQ(next_departure(order, hour(0)), hour(50));
   order.routes[0].status.cancelled = true;
   EXPECT_EQ(next_departure(order, hour(0)), hour(10));
-  order.changed = 0b01;  // moved to another train, which has its own order
+  order.changed = ticket_bits(0b01);  // moved to another train, which has its own order
   EXPECT_EQ(next_departure(order, hour(0)), hour(50));
 }
 

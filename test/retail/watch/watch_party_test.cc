@@ -133,7 +133,8 @@ TEST(watch_inbox, notes_the_account_of_every_order_that_a_paid_change_replaces) 
   auto const made = order_id{1, 3};
   for (auto const& change :
        {tickets_changed{.order = made, .old_order = followed},
-        tickets_changed{.order = made, .old_order = other, .others = {{followed, 1}}}}) {
+        tickets_changed{
+            .order = made, .old_order = other, .others = {{followed, ticket_bit(0)}}}}) {
     auto inbox = watch_inbox{};
     inbox.listen_for(account_id{1}, {followed});
     inbox.put(7, {record{.identity = {}, .result = {}, .events = {change}}});

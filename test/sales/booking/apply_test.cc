@@ -2,6 +2,7 @@
 
 #include "sales/booking/state/book.h"
 #include "test/sales/booking/ledger_sum.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -81,7 +82,7 @@ TEST(fold, refunds_return_money_and_keep_the_fee) {
   EXPECT_EQ(b.live_tickets(), 0U);
   // What was told in between stays what it was.
   EXPECT_EQ(b.view(0, order_status::ticketed, 0b10).returned, minor_units{900});
-  EXPECT_EQ(b.view(0, order_status::refunded, 0b11).returned, minor_units{1'900});
+  EXPECT_EQ(b.view(0, order_status::refunded, ticket_bits(0b11)).returned, minor_units{1'900});
 }
 
 TEST(fold_death, a_seat_sold_twice_is_a_bug) {

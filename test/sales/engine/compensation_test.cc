@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "test/sales/engine/product_world.h"
+#include "test/support/ticket_bits.h"
 
 // What the engine guarantees about compensation, whatever its caller has worked out.
 
@@ -60,7 +61,7 @@ TEST_F(compensated, tickets_are_final_and_the_others_of_their_order_are_not) {
   EXPECT_EQ(ask(void_sale{id(1), account_id{99}, instant::max()}), "ticket_compensated");
   ASSERT_EQ(ask(cancel_departure{leg(0, 0, 1).departure, {}}), "ok");
   wait(seconds{1});
-  EXPECT_EQ(order(1).refunded, 0b10U);
+  EXPECT_EQ(order(1).refunded, ticket_bits(0b10));
   EXPECT_EQ(count(order(1).returned), 1'250);
 }
 

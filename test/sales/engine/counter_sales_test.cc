@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "test/sales/engine/product_world.h"
+#include "test/support/ticket_bits.h"
 
 // Split payments, corrected tenders, voids and goodwill.
 
@@ -185,9 +186,9 @@ TEST_F(counter_sales, nothing_unpaid_changed_refunded_or_used_is_voided) {
   ASSERT_EQ(ask(check_in{id(4), 0, kClerk}), "ok");
   EXPECT_EQ(undo(4), "not_voidable");
   EXPECT_EQ(ask(void_sale{id(4), kClerk, sales.clock.now(), true}), "void_too_late");
-  EXPECT_EQ(order(4).checked_in, 1U);
+  EXPECT_EQ(order(4).checked_in, ticket_bits(1));
   EXPECT_EQ(ask(void_sale{id(4), kClerk, instant::max(), true}), "ok");
-  EXPECT_EQ(order(4).checked_in, 0U);
+  EXPECT_EQ(order(4).checked_in, ticket_bits(0));
 }
 
 TEST_F(counter_sales, a_void_leaves_no_child_alone) {

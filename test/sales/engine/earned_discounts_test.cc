@@ -233,7 +233,7 @@ class random_steps : public test::booking_test, public testing::WithParamInterfa
     auto const booking = sales.machine.find_booking(id(1), sales.clock.now()).value();
     for (auto const& each : booking.orders) {
       for (auto i = std::size_t{0}; i < each.tickets.size(); ++i) {
-        if ((each.refunded >> i & 1U) != 0) continue;
+        if (each.refunded.has(i)) continue;
         out.push_back({{each.order, static_cast<std::uint8_t>(i)}, each.tickets[i]});
       }
     }

@@ -5,6 +5,7 @@
 #include "catalog/bundle/presets.h"
 #include "sales/offer/passenger_rules.h"
 #include "test/sales/engine/product_world.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::products_tests {
 namespace {
@@ -474,7 +475,7 @@ TEST_F(extras, that_are_not_paid_leave_the_ticket_as_it_was) {
   buy(hold_of(1, {leg(1, 0, 2)}, 4));
   ASSERT_EQ(ask(set(1, 2, {{"bike"}})), "ok");
   wait(world.limits.hold_time);
-  EXPECT_EQ(order(1).refunded, 0U);
+  EXPECT_EQ(order(1).refunded, ticket_bits(0));
   EXPECT_EQ(ask(hold_of(3, {leg(1, 0, 2)})), "sold_out");
   EXPECT_EQ(ask(set(1, 3, {{"bike"}})), "ok");
 }

@@ -312,7 +312,7 @@ std::string story::told(result<order_view> const& order) const {
   if (order->status == order_status::reserved) {
     out = "held";
   }
-  if (order->replaces && order->status == order_status::ticketed && order->refunded == 0) {
+  if (order->replaces && order->status == order_status::ticketed && order->refunded.empty()) {
     out = "changed to";
   }
   if (order->status == order_status::reserved || out == "changed to") {
@@ -328,7 +328,7 @@ std::string story::told(result<order_view> const& order) const {
               ? (order->status == order_status::reserved ? "pay " : "paid ") + yuan(order->due)
               : "back " + yuan(order->returned));
     }
-  } else if (order->refunded != 0) {
+  } else if (order->refunded.any()) {
     out = fmt::format("returned {}, {}", yuan(order->returned), out);
   }
   return out + (desk_->last_was_replayed ? " again" : "");

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "sales/event/record.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test {
 
@@ -33,7 +34,7 @@ inline std::vector<record> every_kind_of_event() {
   return {
       record{.at = at(1'795'312'800'123),
              .identity = identity,
-             .result = recorded_result{order, order_status::reserved, 0},
+             .result = recorded_result{order, order_status::reserved},
              .events = {departure_opened{
                             .departure = departure,
                             .stops = 67,
@@ -49,16 +50,16 @@ inline std::vector<record> every_kind_of_event() {
                                                    ticket(3, passenger_type::disabled, "1")}}}},
       record{.at = at(1'795'312'801'000),
              .identity = identity,
-             .result = recorded_result{order, order_status::ticketed, 0},
+             .result = recorded_result{order, order_status::ticketed},
              .events = {payment_captured{order, payment_method::sandbox, minor_units{221'406}},
                         order_ticketed{order}}},
       record{.at = at(1'795'312'802'000),
              .identity = identity,
-             .result = recorded_result{order, order_status::ticketed, 0b1010},
+             .result = recorded_result{order, order_status::ticketed, ticket_bits(0b1010)},
              .events = {tickets_refunded{order, {1, 3}, minor_units{110'000}, minor_units{704}}}},
       record{.at = at(1'795'312'803'000),
              .identity = identity,
-             .result = recorded_result{order, order_status::cancelled, 0},
+             .result = recorded_result{order, order_status::cancelled},
              .events = {order_cancelled{order}}},
       record{.at = at(1'795'312'804'000),
              .identity = {},
@@ -147,7 +148,7 @@ inline std::vector<record> selling_rules_events() {
       record{
           .at = at(2),
           .identity = {},
-          .result = recorded_result{{5, 6}, order_status::changed, 1},
+          .result = recorded_result{{5, 6}, order_status::changed, ticket_bits(1)},
           .events = {order_waitlisted{
                          .order = {9, 10},
                          .account = account_id{77},
@@ -386,9 +387,9 @@ inline std::vector<record> promo_events() {
 
 // A change of tickets of two orders, which also rebooks a lost one.
 inline std::vector<record> booking_events() {
-  auto const others = ticket_set{{{3, 4}, 0x8000'0000'0000'0001}};
+  auto const others = ticket_set{{{3, 4}, ticket_bits(0x8000'0000'0000'0001)}};
   auto const change =
-      exchange{.order = {1, 2}, .tickets = {0}, .others = others, .rebooks = {{{1, 2}, 0b10}}};
+      exchange{.order = {1, 2}, .tickets = {0}, .others = others, .rebooks = {{{1, 2}, ticket_bits(0b10)}}};
   return {record{.at = instant{milliseconds{3}},
                  .identity = {},
                  .result = {},

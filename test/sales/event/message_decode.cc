@@ -10,6 +10,18 @@
 namespace chepiao::test {
 namespace {
 
+ticket_mask take_mask(std::uint64_t first, std::string const& more) {
+  if (more.size() > 24 || more.ends_with('\0')) {
+    throw corrupt_bytes{"event: a malformed set of tickets"};
+  }
+  auto out = ticket_mask{};
+  out.words[0] = first;
+  for (auto i = std::size_t{0}; i < 8 * more.size(); ++i) {
+    if ((static_cast<unsigned char>(more[i / 8]) >> i % 8 & 1U) != 0) out.add(64 + i);
+  }
+  return out;
+}
+
 namespace wire = events::v1;
 
 template <typename Domain, typename Wire>
@@ -76,7 +88,7 @@ recorded_result take(wire::Result const& in) {
   return {
       .order = take(in.has_order(), in.order()),
       .status = from_wire(in.status(), order_status::changed),
-      .refunded = in.refunded(),
+      .refunded = take_mask(in.refunded(), in.more_refunded()),
   };
 }
 
@@ -348,7 +360,8 @@ std::optional<hall_admission> take_admission(bool present, wire::Admission const
 ticket_set take(google::protobuf::RepeatedPtrField<wire::OrderTickets> const& in) {
   auto out = ticket_set{};
   for (auto const& part : in) {
-    out.push_back({take(known(part).has_order(), part.order()), part.tickets()});
+    out.push_back({take(known(part).has_order(), part.order()),
+                   take_mask(part.tickets(), part.more_tickets())});
   }
   return out;
 }
@@ -438,7 +451,7 @@ order_recalled take(wire::OrderRecalled const& in) {
                             .method = from_wire(in.method(), payment_method::voucher),
                             .sold_at = from_ms(in.sold_at_ms()),
                             .pass = in.has_pass() ? std::optional{take(in.pass())} : std::nullopt,
-                            .gone = in.gone(),
+                            .gone = take_mask(in.gone(), in.more_gone()),
                             .fares = minor_units{in.fares()},
                             .fees = minor_units{in.fees()},
                             .stand_ins = take(in.stand_ins())};

@@ -8,6 +8,15 @@
 namespace chepiao::test {
 namespace {
 
+std::string more_tickets_of(ticket_mask const& mask) {
+  auto out = std::string{};
+  for (auto const index : ticket_indices(mask & ~ticket_mask::first(64))) {
+    out.resize(index / 8U - 7);
+    out.back() = static_cast<char>(static_cast<unsigned char>(out.back()) | 1U << index % 8U);
+  }
+  return out;
+}
+
 namespace wire = events::v1;
 
 template <typename Wire, typename Domain>
@@ -37,7 +46,8 @@ void put(wire::CommandIdentity* out, command_identity const& in) {
 void put(wire::Result* out, recorded_result const& in) {
   put(out->mutable_order(), in.order);
   out->set_status(to_wire<wire::OrderStatus>(in.status));
-  out->set_refunded(in.refunded);
+  out->set_refunded(in.refunded.words[0]);
+  out->set_more_refunded(more_tickets_of(in.refunded));
 }
 
 void put(wire::CodedName* out, coded_name const& in) {
@@ -292,7 +302,8 @@ void put(google::protobuf::RepeatedPtrField<wire::OrderTickets>* out, ticket_set
   for (auto const& part : in) {
     auto* const to = out->Add();
     put(to->mutable_order(), part.order);
-    to->set_tickets(part.tickets);
+    to->set_tickets(part.tickets.words[0]);
+    to->set_more_tickets(more_tickets_of(part.tickets));
   }
 }
 
@@ -790,7 +801,8 @@ struct put_event {
     if (in.pass) {
       put(to->mutable_pass(), *in.pass);
     }
-    to->set_gone(in.gone);
+    to->set_gone(in.gone.words[0]);
+    to->set_more_gone(more_tickets_of(in.gone));
     to->set_fares(count(in.fares));
     to->set_fees(count(in.fees));
     put(to->mutable_stand_ins(), in.stand_ins);

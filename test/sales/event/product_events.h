@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sales/event/record.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test {
 
@@ -160,7 +161,7 @@ inline std::vector<record> refund_events() {
                      .sold_at = instant{milliseconds{6}},
                      .tickets = first_of(order_reserved{}).tickets,
                      .pass = first_of(card_ordered{}).card,
-                     .gone = 1,
+                     .gone = ticket_bits(1),
                      .fares = minor_units{9},
                      .fees = minor_units{10},
                      .stand_ins = {route.front()}}};

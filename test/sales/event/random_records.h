@@ -22,7 +22,7 @@ class random_events {
       if (chance_.below(3) != 0) {
         one.identity = command_identity{{any<digest128>()}, any<digest128>()};
         one.result =
-            recorded_result{order(), static_cast<order_status>(chance_.below(8)), number()};
+            recorded_result{order(), static_cast<order_status>(chance_.below(8)), mask()};
       }
       one.events.resize(chance_.below(5));
       for (auto& happened : one.events) {
@@ -87,7 +87,14 @@ class random_events {
     return std::vector<std::uint8_t>(chance_.below(9), static_cast<std::uint8_t>(number()));
   }
   refund_cause cause() { return static_cast<refund_cause>(chance_.below(3)); }
-  ticket_set of_orders() { return some(order_tickets{order(), number()}); }
+  ticket_mask mask() {
+    auto out = ticket_mask{};
+    for (auto& word : std::span{out.words}.first(1 + chance_.below(ticket_mask::kWords))) {
+      word = number();
+    }
+    return out;
+  }
+  ticket_set of_orders() { return some(order_tickets{order(), mask()}); }
   exchange old_tickets() {
     return {order(), indices(), amount(), amount(), of_orders(), of_orders()};
   }

@@ -52,9 +52,10 @@ TEST_F(party_prices, charge_nothing_on_a_lap) {
 
 TEST_F(party_prices, have_no_total_beyond_the_size_of_an_order) {
   legs.push_back(leg(1, 0, 2));
-  members.resize(32);
-  EXPECT_EQ(total("local", sales_channel::counter), "44800");
   members.resize(33);
+  EXPECT_EQ(total("local", sales_channel::counter), "46200");
+  legs.resize(4, legs.back());
+  members.resize(64);
   EXPECT_EQ(total("local", sales_channel::counter), "too_many_tickets legs");
 }
 

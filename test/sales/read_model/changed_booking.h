@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "test/sales/read_model/some_orders.h"
+#include "test/support/ticket_bits.h"
 
 // The journal of one booking with every kind of change, for the tests of folds. Each ticket costs
 // 100, and all are on one departure.
@@ -44,7 +45,7 @@ inline order_reserved hold(std::uint64_t n, std::size_t tickets, std::optional<e
 inline std::vector<record> history(step last = joint_refund) {
   auto const id = order_number;
   auto const price = minor_units{100};
-  auto const others = ticket_set{{id(2), 0b1}};
+  auto const others = ticket_set{{id(2), ticket_bits(0b1)}};
   auto out = std::vector{
       record_of({departure_opened{.departure = train(), .stops = 6, .classes = {{{}, 20}}},
                  hold(1, 3, {}), payment_captured{id(1), {}, minor_units{300}},
@@ -57,7 +58,9 @@ inline std::vector<record> history(step last = joint_refund) {
       record_of({payment_captured{id(3), {}, minor_units{105}},
                  tickets_changed{id(3), minor_units{200}, {}, {}, id(1), others},
                  order_ticketed{id(3)}}),
-      record_of({hold(4, 1, exchange{.order = id(1), .tickets = {}, .rebooks = {{id(1), 0b100}}})}),
+      record_of({hold(
+          4, 1,
+          exchange{.order = id(1), .tickets = {}, .rebooks = {{id(1), ticket_bits(0b100)}}})}),
       record_of({payment_captured{id(4), {}, price},
                  tickets_changed{.order = id(4), .old_order = id(1)}, order_ticketed{id(4)}}),
       record_of({tickets_refunded{id(3), {0}, price}, tickets_refunded{id(4), {0}, price}})};

@@ -176,7 +176,7 @@ TEST(touched_departures, include_those_of_every_order_in_a_change) {
       test::record_of({reservation_on(1, {kMorningTrain}), reservation_on(2, {next_day})});
   changes.by({&sales, 1});
   auto const change = test::record_of({tickets_changed{
-      .order = order_number(3), .old_order = order_number(1), .others = {{order_number(2), 1}}}});
+      .order = order_number(3), .old_order = order_number(1), .others = {{order_number(2), ticket_bit(0)}}}});
   EXPECT_EQ(changes.by({&change, 1}).departures, (std::set{kMorningTrain, next_day}));
 }
 

@@ -4,6 +4,7 @@
 
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -46,7 +47,7 @@ TEST_F(folded_order, stays_ticketed_while_one_ticket_is_left) {
   happens(order_ticketed{order_number(1)});
   happens(tickets_refunded{order_number(1), {0, 2}, minor_units{1000}, minor_units{20}});
   EXPECT_EQ(order().status, order_status::ticketed);
-  EXPECT_EQ(order().refunded, 0b101U);
+  EXPECT_EQ(order().refunded, ticket_bits(0b101));
   EXPECT_EQ(order().returned, minor_units{1000});
 }
 
@@ -55,7 +56,7 @@ TEST_F(folded_order, is_refunded_with_its_last_ticket) {
   happens(tickets_refunded{order_number(1), {0, 2}, minor_units{1000}, minor_units{20}});
   happens(tickets_refunded{order_number(1), {1}, minor_units{500}, minor_units{10}});
   EXPECT_EQ(order().status, order_status::refunded);
-  EXPECT_EQ(order().refunded, 0b111U);
+  EXPECT_EQ(order().refunded, ticket_bits(0b111));
   EXPECT_EQ(order().returned, minor_units{1500});
 }
 
@@ -65,19 +66,19 @@ TEST_F(folded_order, is_untouched_by_news_of_departures_and_keys) {
   EXPECT_EQ(order().status, order_status::reserved);
 }
 
-TEST(order_fold, fills_all_64_tickets_of_an_order) {
+TEST(order_fold, fills_all_252_tickets_of_an_order) {
   auto const folder = test::temporary_folder{};
   auto store = order_store{folder.path()};
   auto everything = tickets_refunded{order_number(1), {}, minor_units{1}, minor_units{0}};
-  for (auto i = std::uint8_t{0}; i < 64; ++i) {
+  for (auto i = std::uint8_t{0}; i < 252; ++i) {
     everything.tickets.push_back(i);
   }
-  test::apply(store, 1, {reservation(1, kAlice, 64)});
+  test::apply(store, 1, {reservation(1, kAlice, 252)});
   test::apply(store, 2, {everything});
   auto const order = store.find(order_number(1)).value();
-  EXPECT_EQ(order.refunded, ~std::uint64_t{0});
+  EXPECT_EQ(order.refunded, ticket_mask::first(252));
   EXPECT_EQ(order.status, order_status::refunded);
-  EXPECT_EQ(order.tickets.size(), 64U);
+  EXPECT_EQ(order.tickets.size(), 252U);
 }
 
 TEST(order_fold, takes_all_of_a_transaction_or_nothing) {

@@ -4,6 +4,7 @@
 
 #include "platform/base/bytes.h"
 #include "test/sales/read_model/some_orders.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -26,8 +27,8 @@ order_record row_with_every_field() {
           .credit = minor_units{-1},
           .created_at = test::kMorning,
           .expires_at = instant::max(),
-          .refunded = ~std::uint64_t{0},
-          .changed = 2,
+          .refunded = ticket_bits(~std::uint64_t{0}),
+          .changed = ticket_bits(2),
           .replaces = std::vector<std::byte>(300, std::byte{0x80}),
           .waits_for = {std::byte{1}},
           .promo = promo_use{.code = "SPRING", .discount = minor_units{900}},

@@ -8,6 +8,7 @@
 
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -48,7 +49,7 @@ TEST(order_store, gives_back_every_field_of_an_order) {
   EXPECT_EQ(found->returned, minor_units{0});
   EXPECT_EQ(found->created_at, test::kMorning);
   EXPECT_EQ(found->expires_at, reserved.expires_at);
-  EXPECT_EQ(found->refunded, 0U);
+  EXPECT_EQ(found->refunded, ticket_bits(0));
   EXPECT_EQ(found->tickets, reserved.tickets);
   EXPECT_EQ(store.applied_seq(), 7U);
 }

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "test/sales/read_model/some_orders.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::order_view_tests {
 namespace {
@@ -16,9 +17,9 @@ stored_order partly_refunded_order() {
           .returned = minor_units{50'000},
           .created_at = test::kMorning,
           .expires_at = test::kMorning + seconds{600},
-          .refunded = 0b101,
+          .refunded = ticket_bits(0b101),
           .tickets = {test::ticket_in_seat(0), test::ticket_in_seat(1), test::ticket_in_seat(2)},
-          .changed = 0b100};
+          .changed = ticket_bits(0b100)};
 }
 
 TEST(stored_order_view, has_every_stored_field) {
@@ -47,7 +48,7 @@ TEST(stored_order_view, of_a_change_has_the_old_tickets_and_both_fees) {
                              .fee = minor_units{500},
                              .difference_fee = minor_units{70}};
   auto const expected = exchange_view{.order = test::order_number(2),
-                                      .tickets = 0x8000'0000'0000'0005,
+                                      .tickets = ticket_bits(0x8000'0000'0000'0005),
                                       .credit = minor_units{9'000},
                                       .fee = minor_units{570}};
   EXPECT_EQ(view_of(stored).replaces, expected);

@@ -6,6 +6,7 @@
 #include "sales/read_model/order_schema.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -37,8 +38,8 @@ order_record first_order_of_version_7() {
           .credit = minor_units{5},
           .created_at = instant{milliseconds{1000}},
           .expires_at = instant{milliseconds{2000}},
-          .refunded = 2,
-          .changed = 2,
+          .refunded = ticket_bits(2),
+          .changed = ticket_bits(2),
           .replaces = {std::byte{0x0A}},
           .waits_for = {std::byte{0x0B}},
           .promo = promo_use{.code = "SPRING", .discount = minor_units{90}},

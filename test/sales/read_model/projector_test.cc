@@ -7,6 +7,7 @@
 #include "platform/db/sql.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -55,7 +56,7 @@ TEST_F(projection, writes_an_order_and_what_became_of_it_at_once) {
   ASSERT_TRUE(p.wait_for(3, kLong));
   auto const order = store_.find(order_number(1)).value();
   EXPECT_EQ(order.status, order_status::ticketed);
-  EXPECT_EQ(order.refunded, 0b10U);
+  EXPECT_EQ(order.refunded, ticket_bits(0b10));
   EXPECT_EQ(order.returned, minor_units{500});
 }
 

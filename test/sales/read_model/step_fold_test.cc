@@ -7,6 +7,7 @@
 #include "sales/read_model/notice_log.h"
 #include "test/sales/read_model/changed_booking.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test::changed_booking {
 namespace {
@@ -47,7 +48,7 @@ TEST_F(booking_steps, name_their_tickets_and_are_numbered_by_the_journal) {
   ASSERT_EQ(kinds(), (std::vector{changed_by_staff, changed_by_staff, changed_by_staff,
                                   refunded_by_staff, refunded_by_staff}));
   auto const all = steps();
-  EXPECT_EQ(all[0].tickets, 0b10U);
+  EXPECT_EQ(all[0].tickets, ticket_bits(0b10));
   EXPECT_EQ(all[0].other, order_number(2));
   EXPECT_EQ(all[4].number, first_step_of_row(joint_refund + 1U) + 1);
   EXPECT_EQ(all[4].order, order_number(4));
@@ -68,7 +69,7 @@ TEST_F(booking_steps, include_a_refund_in_the_shop_and_a_returned_fee) {
   fold(record_of({tickets_refunded{order_number(1), {2}, minor_units{80}, minor_units{20}}}));
   fold(record_of({fee_returned{.order = order_number(1), .amount = minor_units{20}}}));
   ASSERT_EQ(kinds(), (std::vector{step_kind::refunded_by_passenger, step_kind::fee_returned}));
-  EXPECT_EQ(steps().front().tickets, 0b100U);
+  EXPECT_EQ(steps().front().tickets, ticket_bits(0b100));
   EXPECT_EQ(steps().back().amount, minor_units{20});
 }
 

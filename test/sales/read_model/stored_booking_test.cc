@@ -6,6 +6,7 @@
 #include "sales/read_model/order_view.h"
 #include "test/sales/read_model/changed_booking.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test::changed_booking {
 namespace {
@@ -82,7 +83,7 @@ TEST_F(stored_bookings, credit_and_end_the_tickets_of_every_order_in_a_change) {
   fold(history(joint_hold));
   EXPECT_EQ(view(3).due, minor_units{105});
   EXPECT_EQ(view(3).replaces.value().parts(),
-            (ticket_set{{order_number(1), 0b1}, {order_number(2), 0b1}}));
+            (ticket_set{{order_number(1), ticket_bits(0b1)}, {order_number(2), ticket_bits(0b1)}}));
   EXPECT_EQ(view(2).status, order_status::ticketed);
   fold({history()[joint_payment]});
   EXPECT_EQ(view(1).status, order_status::changed);
@@ -92,9 +93,9 @@ TEST_F(stored_bookings, credit_and_end_the_tickets_of_every_order_in_a_change) {
 TEST_F(stored_bookings, give_no_credit_for_a_rebooked_ticket_and_leave_it_refunded) {
   fold(history(rebook_hold));
   EXPECT_EQ(view(4).due, minor_units{100});
-  EXPECT_EQ(view(4).replaces.value().rebooks, (ticket_set{{order_number(1), 0b100}}));
+  EXPECT_EQ(view(4).replaces.value().rebooks, (ticket_set{{order_number(1), ticket_bits(0b100)}}));
   fold({history()[rebook_payment]});
-  EXPECT_EQ(view(1).changed, 0b011U);
+  EXPECT_EQ(view(1).changed, ticket_bits(0b011));
 }
 
 TEST_F(stored_bookings, mark_a_change_as_a_test_if_any_of_its_credit_is) {

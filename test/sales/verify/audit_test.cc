@@ -13,6 +13,7 @@
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao {
 namespace {
@@ -377,7 +378,7 @@ TEST(audit, checks_the_other_orders_of_a_change) {
   EXPECT_EQ(codes(records), testing_codes{"refunded_while_changing"});
 
   records = changed_booking::history(changed_booking::joint_hold);
-  last_hold(records).replaces.value().others[0].tickets = 0b10;
+  last_hold(records).replaces.value().others[0].tickets = ticket_bits(0b10);
   EXPECT_EQ(codes(records), testing_codes{"ticket_unknown"});
 
   records = changed_booking::history(changed_booking::joint_hold);
@@ -397,8 +398,8 @@ TEST(audit, lets_only_a_refunded_ticket_be_rebooked_and_only_once) {
     return codes(records);
   };
   auto const first = test::order_number(1);
-  EXPECT_EQ(after_rebooking({{first, 0b100}}), testing_codes{"ticket_rebooked_twice"});
-  EXPECT_EQ(after_rebooking({{first, 0b010}}), testing_codes{"rebooked_without_refund"});
+  EXPECT_EQ(after_rebooking({{first, ticket_bits(0b100)}}), testing_codes{"ticket_rebooked_twice"});
+  EXPECT_EQ(after_rebooking({{first, ticket_bits(0b010)}}), testing_codes{"rebooked_without_refund"});
 
   auto of_nothing = changed_booking::history(changed_booking::rebook_hold);
   last_hold(of_nothing).replaces.value().rebooks.clear();

@@ -126,7 +126,7 @@ TEST_F(delay_claims, keep_the_link_of_a_guest_alive) {
   buyer = at(post("guest-sessions", {{"email", "kim@example.org"}}), "/token");
   auto const order = buy({ride("G1")});
   auto const& guests = world.backend().accounts.service.checkouts();
-  auto const link = guests.link_for({.account = guests.with_email("kim@example.org", 1).at(0),
+  auto const link = guests.link_for({.account = guests.with_address("kim@example.org", 1).at(0),
                                      .order = parse_order_id(at(order, "/order_id")),
                                      .expires_at = world.time.now() + std::chrono::days{31}},
                                     "kim@example.org");

@@ -9,6 +9,7 @@
 #include "server/common/earlier_orders.h"
 #include "server/v1/invoice_maker.h"
 #include "test/server/api/shop.h"
+#include "test/support/ticket_bits.h"
 
 namespace chepiao::test::earlier_invoice_tests {
 namespace {
@@ -69,7 +70,7 @@ TEST_F(earlier_invoices, an_earlier_invoice_is_credited_at_its_own_rate) {
   order.is_test = true;
   EXPECT_TRUE(next({invoice}, school).empty());
 
-  order.refunded = 1;
+  order.refunded = ticket_bits(1);
   order.returned = minor_units{1'070};
   auto const notes = next({invoice});
   ASSERT_EQ(notes.size(), 1U);

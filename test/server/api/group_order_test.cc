@@ -59,11 +59,11 @@ TEST_F(group_order, fills_a_coach_of_64_and_is_paid_printed_and_refunded) {
 
 TEST_F(group_order, beyond_the_limits_is_told_to_split) {
   EXPECT_EQ(text_at(order(party(65)), "/code"), "too_many_passengers");
-  auto const two_legs = fmt::format(
-      R"({{"legs":[{{"departure_id":"{0}","from":"Aton","to":"Bton","class":"second"}},)"
-      R"({{"departure_id":"{0}","from":"Bton","to":"Cton","class":"second"}}],"passengers":[{1}]}})",
-      departure(0), party(33));
-  EXPECT_EQ(text_at(post("/orders", two_legs), "/code"), "too_many_tickets");
+  auto const leg = fmt::format(
+      R"({{"departure_id":"{}","from":"Aton","to":"Bton","class":"second"}})", departure(0));
+  auto const four_legs =
+      fmt::format(R"({{"legs":[{0},{0},{0},{0}],"passengers":[{1}]}})", leg, party(64));
+  EXPECT_EQ(text_at(post("/orders", four_legs), "/code"), "too_many_tickets");
 }
 
 TEST_F(group_order, has_children_and_infants_by_the_operators_ages) {

@@ -17,7 +17,7 @@ class guest_links : public booking_shop {
   // The token of an emailed link that expires in a day.
   std::string link_to(value const& order, std::string const& email) {
     auto const& guests = world.backend().accounts.service.checkouts();
-    auto const link = guests.link_for({.account = guests.with_email(email, 1).at(0),
+    auto const link = guests.link_for({.account = guests.with_address(email, 1).at(0),
                                        .order = parse_order_id(at(order, "/order_id")),
                                        .expires_at = world.time.now() + std::chrono::days{1}},
                                       email);

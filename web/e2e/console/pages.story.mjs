@@ -67,9 +67,11 @@ export default async function ({ open, step, t, device, server }) {
     await visible(customer.page.getByText(t('c.ui.forbiddenText')))
     await customer.inspect('forbidden')
     const scripts = []
-    customer.page.on('response', (response) => response.ok() && response.request().resourceType() === 'script' && scripts.push(response.text()))
+    customer.page.on('response', (response) => response.ok() && response.request().resourceType() === 'script' && scripts.push(response.url()))
     await customer.page.goto(server.url)
     await visible(customer.page.getByRole('combobox'))
-    assert(scripts.length > 0 && !(await Promise.all(scripts)).some((text) => text.includes(t('c.ui.forbiddenText'))))
+    // Read from the server, since a script may still be loading when the page closes.
+    const texts = await Promise.all(scripts.map(async (url) => (await fetch(url)).text()))
+    assert(texts.length > 0 && !texts.some((text) => text.includes(t('c.ui.forbiddenText'))))
   })
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { fileURLToPath } from 'node:url'
+import { addGermanTranslations, notGerman } from '../../../test/drill/demo-translations.mjs'
 import { Inbox } from '../../../test/drill/guest-mail.mjs'
 import { visible } from '../browser.mjs'
 import { signInToApi } from '../console/harness.mjs'
@@ -19,9 +20,16 @@ const names = ['Anna Berg', 'Ben Berg', 'Clara Berg', 'David Berg']
 const screenHeight = 844
 
 export default async function ({ open, step, server, language, device, t }) {
-  await (await signInToApi(server.url, 'staff')).api('PUT', '/admin/languages', { languages: ['en', 'de', 'zh'] })
+  const { api } = await signInToApi(server.url, 'staff')
+  await api('PUT', '/admin/languages', { languages: ['en', 'de', 'zh'] })
+  await addGermanTranslations(api)
   const family = await open({ options: { serviceWorkers: 'block' } })
-  const { page, button, field } = family
+  const { page, button, field, inspect } = family
+  // In German, no page that is inspected may have English or Chinese, also not in labels. The menu of languages is exempt.
+  family.inspect = async (what) => {
+    await inspect(what)
+    if (language === 'de') assert.deepEqual(notGerman(`${await page.title()} ${await page.locator('body').ariaSnapshot()}`.replace('中文', '')), [], what)
+  }
   const [outward, inbound] = [await dateIn(family.api, 9), await dateIn(family.api, 12)]
   const otherSites = []
   page.on('request', (request) => new URL(request.url()).hostname !== '127.0.0.1' && otherSites.push(request.url()))
@@ -45,6 +53,7 @@ export default async function ({ open, step, server, language, device, t }) {
       await field(t('search.when.outward.date')).fill(outward)
       await field(t('search.when.inbound.date')).fill(inbound)
       await field(t('party.adults')).fill('2')
+      await field(t('party.ages')).fill('6, 9')
       await family.picture('search-box')
       await button(t('search.submit')).click()
       await allTrainsListed(family)
@@ -52,6 +61,7 @@ export default async function ({ open, step, server, language, device, t }) {
       closeNow(website)
     }
     await visible(page.getByText(t('journey.changes', { count: 1 })))
+    await family.inspect('family-results')
   })
 
   const flex = language === 'zh' ? '灵活票' : 'Flex'
@@ -60,8 +70,6 @@ export default async function ({ open, step, server, language, device, t }) {
   const tap = (target) => (++taps, target.click())
 
   await step('the form has one fare to choose for each direction, and is at most three screens long', async () => {
-    await page.goto(`${page.url()}&children=6,9`)
-    await allTrainsListed(family)
     await tap(page.locator('[data-choice]:enabled').first())
     await visible(button(t('journey.changeOutward')))
     await allTrainsListed(family)
@@ -96,6 +104,8 @@ export default async function ({ open, step, server, language, device, t }) {
   await step('the payment takes at most 12 taps from the results, and each stop is on a map', async () => {
     await tap(button(t('booking.hold')))
     await page.waitForURL('**/orders/*')
+    await visible(page.getByRole('button', { name: /€/ }))
+    await family.inspect('family-payment')
     await tap(page.getByRole('button', { name: /€/ }))
     assert(taps <= 12, `${taps} taps`)
     const maps = page.locator('a[href^="https://www.openstreetmap.org/"]')

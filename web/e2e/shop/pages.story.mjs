@@ -18,10 +18,12 @@ export default async function ({ open, step, t, language, device, server }) {
     const scripts = []
     const catalogs = []
     function collect(response) {
-      if (response.request().resourceType() === 'script') scripts.push(response.body())
-      else if (/\/assets\/.*\.json$/.test(response.url())) catalogs.push(response.body())
+      if (response.request().resourceType() === 'script') scripts.push(response.url())
+      else if (/\/assets\/.*\.json$/.test(response.url())) catalogs.push(response.url())
     }
-    const compressed = async (bodies) => (await Promise.all(bodies)).reduce((sum, body) => sum + gzipSync(body, { level: 9 }).length, 0)
+    // From the server, since the browser drops the script of a worker that has ended.
+    const download = async (url) => Buffer.from(await (await fetch(url)).arrayBuffer())
+    const compressed = async (urls) => (await Promise.all(urls.map(download))).reduce((sum, body) => sum + gzipSync(body, { level: 9 }).length, 0)
     page.on('response', collect)
     // The program's own build, also when the other steps use a development server.
     await page.goto(`http://127.0.0.1:${server.program.port}/`, { waitUntil: 'networkidle' })

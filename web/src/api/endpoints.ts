@@ -13,9 +13,8 @@ export const api = {
     get('/stations', { query: { q, limit: 8 }, signal }),
   direct: (query: JourneyQuery, signal?: AbortSignal) => get('/journeys', { query, signal }),
   journeys: (query: JourneyQuery, signal?: AbortSignal): Promise<Journey[]> => api.direct(query, signal).then(({ journeys }) => journeys),
-  // With changes, only what can be booked.
-  planned: (query: JourneyQuery, signal?: AbortSignal) =>
-    get('/journeys', { query: { ...query, only_available: 'true' }, signal }),
+  planned: (query: JourneyQuery, onlyAvailable: boolean, signal?: AbortSignal) =>
+    get('/journeys', { query: { ...query, only_available: onlyAvailable ? 'true' : undefined }, signal }),
   lowestFares: (query: Query<'/lowest-fares'>, signal?: AbortSignal) =>
     get('/lowest-fares', { query, signal }).then(({ days }) => days),
   describeParty: (party: Schemas['NewParty'], signal?: AbortSignal) => post('/parties', { body: party, signal }),
@@ -77,8 +76,9 @@ export const api = {
   // With money that is there: the order is paid then.
   pay: (id: string, key: string, method: PaymentMethod = 'sandbox') => post('/orders/{id}/payments', { path: { id }, body: { method }, key }) as Promise<Order>,
   // With a provider: the buyer goes on there.
-  beginPayment: (id: string, method: PaymentMethod, device: 'phone' | 'computer', key: string) =>
+  beginPayment: (id: string, method: PaymentMethod, device: Schemas['NewPayment']['device'], key: string) =>
     post('/orders/{id}/payments', { path: { id }, body: { method, device }, key }) as Promise<Payment>,
+  weChatSheet: (id: string, code: string, state: string) => post('/payments/{id}/wechat-sheet', { path: { id }, body: { code, state } }),
   payment: (id: string) => get('/payments/{id}', { path: { id } }),
   cancel: (id: string, key: string) => post('/orders/{id}/cancel', { path: { id }, body: {}, key }),
   refundQuote: (reference: string, ticketIds: string[], asCredit?: true) =>

@@ -5650,6 +5650,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/translations/{language}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the operator's own texts with their translations */
+        get: operations["listTranslations"];
+        /**
+         * Set or delete the translation of one of the operator's texts
+         * @description It takes effect at once, also for tickets that are sold. A language has at most 10,000 translations and 16 MB.
+         */
+        put: operations["translateText"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/voucher-searches": {
         parameters: {
             query?: never;
@@ -7167,7 +7188,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Correct a guest's email address
+         * Correct a guest's email address or phone number
          * @description Needs the token of the checkout; a link or an account gets `checkout_token_required`. Confirmations are sent again to the new address, and links that went to the old one stop working. A guest may do this three times, then once every four hours.
          */
         put: operations["correctGuestEmail"];
@@ -7218,6 +7239,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/guest-phone-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a guest's booking link with a texted code
+         * @description For a paid booking of a guest or a counter buyer who gave a phone number and no email address.
+         */
+        post: operations["openGuestBookingByPhone"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/guest-sessions": {
         parameters: {
             query?: never;
@@ -7229,7 +7270,7 @@ export interface paths {
         put?: never;
         /**
          * Start a guest checkout
-         * @description Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders, and for the operations below `/orders/{id}` and `/bookings/{reference}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and sends no email.
+         * @description Creates a guest for an email address or a phone number, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders, and for the operations below `/orders/{id}` and `/bookings/{reference}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and sends no email.
          */
         post: operations["beginGuestCheckout"];
         delete?: never;
@@ -7605,6 +7646,23 @@ export interface paths {
         /** Generate a secret for a new authenticator */
         get: operations["drawFactorSecret"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/me/sign-in-phone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Change the number that I sign in with */
+        put: operations["changeSignInPhone"];
         post?: never;
         delete?: never;
         options?: never;
@@ -8252,6 +8310,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/payments/{id}/wechat-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the parameters for paying inside WeChat
+         * @description For a payment begun with the device `wechat`. The code works once, but the sheet can be opened again until `payable_until`. Only `GET /payments/{id}` says whether the buyer has paid.
+         */
+        post: operations["openWeChatSheet"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/permissions": {
         parameters: {
             query?: never;
@@ -8263,6 +8341,26 @@ export interface paths {
         get: operations["getPermissions"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone-sign-ins": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in with a texted code
+         * @description A number's first sign-in creates its account. Staff cannot sign in this way.
+         */
+        post: operations["signInByPhone"];
         delete?: never;
         options?: never;
         head?: never;
@@ -8604,6 +8702,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sms-codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Text a code to a phone
+         * @description Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries, and replaces earlier ones. An account with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`), by country (`phone_not_reachable`) and by day (`sms_unavailable`).
+         */
+        post: operations["sendSmsCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/statement": {
         parameters: {
             query?: never;
@@ -8804,8 +8922,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the texts that the operator has reworded
-         * @description Those of the parts `shop`, `names` and `errors`, which a shop shows.
+         * Get the texts that the operator has reworded or translated
+         * @description Rewordings are those of the parts `shop`, `names` and `errors`, which a shop shows.
          */
         get: operations["getTexts"];
         put?: never;
@@ -11206,6 +11324,8 @@ export interface components {
             former_reference?: string;
             /** @description Where its emails go now. Only for a guest who reads their own booking. */
             guest_email?: string;
+            /** @description In place of `guest_email`, where its text messages go. */
+            guest_phone?: string;
             /** @description By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment. */
             journeys: components["schemas"]["BookingJourney"][];
             money: components["schemas"]["BookingMoney"];
@@ -12171,7 +12291,7 @@ export interface components {
             value: string;
         };
         ConnectionInput: {
-            /** @description For `mail`: the test also sends an email to this address. */
+            /** @description For `mail`: the test also sends an email to this address. For `sms`: the number of the test message. */
             send_to?: string;
             /** @description Texts by field name. A field that is left out keeps its value, and an empty text clears it. */
             values: {
@@ -12192,7 +12312,7 @@ export interface components {
             copy?: components["schemas"]["OffsiteCopy"];
             fields: components["schemas"]["ConnectionField"][];
             /** @enum {string} */
-            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups" | "offsite" | "heartbeat";
+            name: "site" | "mail" | "stripe" | "alipay" | "wechat_pay" | "sandbox" | "sign_on" | "backups" | "offsite" | "heartbeat" | "sms";
             /** @description The flag that takes precedence over the stored values. */
             overridden_by?: string;
             /** @description Why the stored values could not be put in force. */
@@ -13498,7 +13618,10 @@ export interface components {
             station: components["schemas"]["StationRef"];
         };
         EmailCorrection: {
-            email: string;
+            /** @description Required without `phone`. */
+            email?: string;
+            /** @description A mobile number in place of `email`, where SMS is set up. */
+            phone?: string;
         };
         EmailWish: {
             /** @description Another address. */
@@ -13842,7 +13965,10 @@ export interface components {
             grants: components["schemas"]["Grant"][];
         };
         GuestEmail: {
-            email: string;
+            /** @description Required without `phone`. */
+            email?: string;
+            /** @description A mobile number in place of `email`, where `sends_sms` is on. */
+            phone?: string;
         };
         GuestOrders: {
             /** @description Where emails go. Only for the token of the checkout. */
@@ -13853,6 +13979,15 @@ export interface components {
              */
             expires_at: string;
             orders: components["schemas"]["Order"][];
+            /** @description In place of `email`, where text messages go. */
+            phone?: string;
+        };
+        GuestPhoneProof: {
+            phone: string;
+            /** @description As for a lost link. */
+            reference: string;
+            /** @description From `POST /api/v1/sms-codes`. */
+            sms_code: string;
         };
         GuestSession: {
             /**
@@ -14367,7 +14502,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "monthly_invoice" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "monthly_invoice" | "sms_code" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -14396,7 +14531,7 @@ export interface components {
             letters: components["schemas"]["Letter"][];
             /** @description For the next page; null: there is none. */
             next_cursor: number | null;
-            /** @description Whether a mail server is configured. */
+            /** @description Whether a mail server or an SMS provider is configured. */
             sending: boolean;
             /** @description The number of emails waiting to be sent. */
             waiting: number;
@@ -14500,6 +14635,8 @@ export interface components {
             language: "zh" | "en" | "de" | "fr" | "es";
             /** @description Signing in asks for a code. */
             second_factor: boolean;
+            /** @description The number that signs in by code, in E.164 form. It gets the messages unless an email address is verified. */
+            sign_in_phone?: string;
             /** @description Username. */
             username: string;
         };
@@ -14759,12 +14896,15 @@ export interface components {
             username: string;
         };
         NewGuest: {
-            email: string;
+            /** @description Required without `phone`. */
+            email?: string;
             /**
              * @description Of the emails; the operator's default if absent.
              * @enum {string}
              */
             language?: "zh" | "en" | "de" | "fr" | "es";
+            /** @description A mobile number in place of `email`, where `sends_sms` is on. */
+            phone?: string;
         };
         NewInvitation: {
             email: string;
@@ -14865,11 +15005,11 @@ export interface components {
         };
         NewPayment: {
             /**
-             * @description Where the buyer goes on; providers have a code for one and a page for the other.
+             * @description Where the buyer goes on; providers have a code for a computer and a page for a phone. `wechat` is WeChat's built-in browser, and needs `wechat_pay` and the setting `wechat_jsapi`. Its page returns to the order's with `payment`, `code` and `state` in the query, for `openWeChatSheet`.
              * @default computer
              * @enum {string}
              */
-            device?: "computer" | "phone";
+            device?: "computer" | "phone" | "wechat";
             method: components["schemas"]["PaymentMethod"];
         };
         NewPhone: {
@@ -15317,6 +15457,29 @@ export interface components {
             settings: components["schemas"]["OperatorSetting"][];
             /** @description The catalog version in force. */
             version: number;
+        };
+        OperatorText: {
+            /**
+             * @description `unused`: a translation whose source has since been changed or deleted. Sold tickets may still show it.
+             * @enum {string}
+             */
+            kind: "name" | "sign_in" | "product" | "description" | "passenger_type" | "proof" | "class" | "page_title" | "page" | "city" | "station" | "directions" | "unused";
+            /** @description There is none, and `untranslated` is in another language. */
+            missing: boolean;
+            source: string;
+            /** @description The translation. Absent if there is none. */
+            text?: string;
+            /** @description What a reader of the language sees without a translation. */
+            untranslated: string;
+        };
+        OperatorTexts: {
+            /** @description How many translations each offered language lacks. */
+            missing: {
+                [key: string]: number;
+            };
+            texts: components["schemas"]["OperatorText"][];
+            /** @description Of those that match. */
+            total: number;
         };
         Order: {
             /** @description The id of the booking's first order. */
@@ -15864,6 +16027,17 @@ export interface components {
             /** @description E.164. */
             phone: string | null;
         };
+        PhoneSignIn: {
+            /** @description Of the second factor, when the answer was `second_factor_required`. */
+            code?: string;
+            /**
+             * @description Of a new account's messages.
+             * @enum {string}
+             */
+            language?: "zh" | "en" | "de" | "fr" | "es";
+            phone: string;
+            sms_code: string;
+        };
         PlaceClass: {
             /** @description What the API calls the class. */
             class: string;
@@ -15972,7 +16146,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "sms_unavailable" | "phone_not_reachable" | "too_many_codes" | "sms_code_invalid" | "phone_taken" | "phone_signs_in" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "wechat_authorization_invalid" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -16726,6 +16900,10 @@ export interface components {
             texts: {
                 [key: string]: string;
             };
+            /** @description Of the operator's own texts but long pages, by their `source` (see `TextTranslation`). Absent if there are none. */
+            translations?: {
+                [key: string]: string;
+            };
         };
         Rewording: {
             text: string;
@@ -16897,6 +17075,14 @@ export interface components {
             /** @description The number of emails. */
             bookings: number;
         };
+        SentSmsCode: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description E.164. */
+            phone: string;
+            /** @description The least time until this number gets another code. */
+            resend_seconds: number;
+        };
         ServiceFailure: {
             count: number;
             /** Format: date-time */
@@ -16910,7 +17096,7 @@ export interface components {
             /** @enum {string} */
             reason: "unavailable" | "credentials" | "not_permitted" | "configuration" | "untrusted_response" | "invalid_notice" | "amount_too_small" | "amount_too_large" | "insufficient_funds" | "refused";
             /** @enum {string} */
-            service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime" | "mail" | "timetable_feed";
+            service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime" | "mail" | "timetable_feed" | "sms";
         };
         /** @description What to show passengers in place of `service`, where that was made of a feed's trip id. It is the name of the line. */
         ServiceTitle: string;
@@ -17010,6 +17196,8 @@ export interface components {
             sample_data: boolean;
             /** @description A mail server is connected, which guest checkout and password resets need. */
             sends_email?: boolean;
+            /** @description An SMS provider is connected, so accounts and guests can use a phone number. */
+            sends_sms?: boolean;
             /** @description The single sign-on provider; null if there is none. */
             sign_in_provider: {
                 title_en: string;
@@ -17040,6 +17228,8 @@ export interface components {
                 services_max: number;
                 wishes_max: number;
             };
+            /** @description Buyers can pay inside WeChat, with the device `wechat`. */
+            wechat_jsapi?: boolean;
             /** @description The operator's time zone. */
             zone: string;
         };
@@ -17203,6 +17393,8 @@ export interface components {
             slug: string;
             text: components["schemas"]["ShopText"];
             title: components["schemas"]["ShopText"];
+            /** @description The operator's translation of `text` into `lang`, if there is one. */
+            translation?: string;
             /** Format: date-time */
             updated_at: string;
         };
@@ -17309,12 +17501,29 @@ export interface components {
             /** @description What was signed, without the secret. */
             text?: string;
         };
+        SignInPhoneChange: {
+            /** @description Or a code sent to the present number. */
+            password: string;
+            /** @description The new number. */
+            phone: string;
+            /** @description Sent to the new number. */
+            sms_code: string;
+        };
         SingleDeparture: {
             /** @description Of the new or shifted departure. */
             departure_id: string;
             impact: components["schemas"]["CatalogImpact"];
             /** @description The catalog version that has it. */
             version: number;
+        };
+        SmsCodeRequest: {
+            /**
+             * @description Of the message; the operator's default if absent.
+             * @enum {string}
+             */
+            language?: "zh" | "en" | "de" | "fr" | "es";
+            /** @description Without a country code, a number of the operator's country. */
+            phone: string;
         };
         StaffInvitation: {
             email: string;
@@ -17542,6 +17751,12 @@ export interface components {
             text: components["schemas"]["ShopText"];
             title: components["schemas"]["ShopText"];
             version: number;
+        };
+        TextTranslation: {
+            /** @description The English text, such as a `name_en`, or else the only one. */
+            source: string;
+            /** @description One line of at most 1,000 bytes, or a page's Markdown of at most 100,000. Empty deletes it. */
+            text: string;
         };
         Ticket: {
             /**
@@ -18006,6 +18221,19 @@ export interface components {
         WatchJobs: {
             /** @description The latest 50, the newest first. */
             watch_jobs: components["schemas"]["WatchJob"][];
+        };
+        WeChatAuthorization: {
+            code: string;
+            state: string;
+        };
+        /** @description The parameters of `getBrandWCPayRequest`, which takes their names in camel case. */
+        WeChatSheet: {
+            app_id: string;
+            nonce_str: string;
+            package: string;
+            pay_sign: string;
+            sign_type: string;
+            time_stamp: string;
         };
     };
     responses: {
@@ -30096,6 +30324,72 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listTranslations: {
+        parameters: {
+            query?: {
+                limit?: number;
+                /** @description Only those that lack a translation. */
+                missing?: boolean;
+                /** @description Part of the text or its translation, in any case. */
+                q?: string;
+            };
+            header?: never;
+            path: {
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The first that match, with stations last. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorTexts"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    translateText: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                language: "zh" | "en" | "de" | "fr" | "es";
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TextTranslation"];
+            };
+        };
+        responses: {
+            /** @description It is in force. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     searchRegister: {
         parameters: {
             query?: never;
@@ -32743,7 +33037,7 @@ export interface operations {
                 from?: string;
                 /** @description The `non_refundable` amounts of sold tickets, in the order of `prices`. No ticket's fee is less. */
                 non_refundable?: string;
-                /** @description Up to 64 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets. */
+                /** @description Up to 252 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets. */
                 prices?: string;
                 /** @description The code of a fare or a pass. Default: the default fare. For a sold ticket, that of its `product` or `pass`, or else `standard`. */
                 product?: string;
@@ -33053,6 +33347,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -33119,6 +33414,37 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    openGuestBookingByPhone: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GuestPhoneProof"];
+            };
+        };
+        responses: {
+            /** @description The token of the booking's link. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GuestToken"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     beginGuestCheckout: {
         parameters: {
             query?: never;
@@ -33143,6 +33469,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -33801,6 +34128,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthenticated"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -33826,6 +34154,7 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthenticated"];
+            409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -33908,6 +34237,37 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthenticated"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    changeSignInPhone: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInPhoneChange"];
+            };
+        };
+        responses: {
+            /** @description Changed. All other sessions have ended. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -35112,6 +35472,42 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    openWeChatSheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A payment_id of the caller. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WeChatAuthorization"];
+            };
+        };
+        responses: {
+            /** @description The signed parameters. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WeChatSheet"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            502: components["responses"]["ProviderFailed"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getPermissions: {
         parameters: {
             query?: never;
@@ -35131,6 +35527,38 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthenticated"];
+        };
+    };
+    signInByPhone: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneSignIn"];
+            };
+        };
+        responses: {
+            /** @description A renewable session. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProviderSession"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["WrongCredentials"];
+            403: components["responses"]["ChallengeRequired"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
         };
     };
     listProducts: {
@@ -35617,7 +36045,10 @@ export interface operations {
     };
     getShopPage: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The language of `translation`. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
+            };
             header?: never;
             path: {
                 /** @description `terms`, `privacy-notice`, or the slug of a help page. */
@@ -35669,6 +36100,38 @@ export interface operations {
                 };
             };
             404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    sendSmsCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SmsCodeRequest"];
+            };
+        };
+        responses: {
+            /** @description The message is queued. The response is the same whether or not the number has an account. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentSmsCode"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["ChallengeRequired"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
             503: components["responses"]["Unavailable"];
         };
     };

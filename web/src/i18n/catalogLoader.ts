@@ -1,4 +1,4 @@
-// Downloads the catalogs of one language with the operator's rewordings, which are stored for later and offline visits.
+// Downloads the catalogs of one language with the operator's rewordings and translations, which are stored for later and offline visits.
 import { get } from '@/api/client'
 import { fetchInTime } from '@/api/deadline'
 import { ApiError, networkProblem } from '@/api/problem'
@@ -6,7 +6,8 @@ import { addTexts } from '.'
 import { baseKey, flatten, type Catalog, type Texts } from './catalog'
 import type { Language } from './languages'
 import { addServerTexts, type ServerPart } from './serverTexts'
-import { readStoredJson, writeStored } from './storage'
+import { readStored, readStoredJson, writeStored } from './storage'
+import { addTranslations } from './translations'
 
 type Part = 'shop' | ServerPart
 
@@ -52,6 +53,8 @@ export const loadLanguage = once(async (language: Language): Promise<void> => {
   const serverLanguage = language === 'zh' ? 'zh' : 'en'
   const stored = readStoredJson(storageKey) as object | undefined
   let rewordings = stored ?? {}
+  const translationsKey = `chepiao.translations.${language}`
+  addTranslations(language, readStoredJson(translationsKey) ?? {})
 
   async function applyServerPart(part: ServerPart): Promise<void> {
     if (language === serverLanguage && !Object.keys({ ...stored, ...rewordings }).some((key) => key.startsWith(`${part}.`))) return
@@ -68,7 +71,13 @@ export const loadLanguage = once(async (language: Language): Promise<void> => {
   }
 
   async function refresh(): Promise<void> {
-    const { texts } = await get('/texts/{language}', { path: { language }, anonymous: true })
+    const { texts, translations = {} } = await get('/texts/{language}', { path: { language }, anonymous: true })
+    // The same table again would render the whole page anew.
+    const table = JSON.stringify(translations)
+    if (table !== (readStored(translationsKey) ?? '{}')) {
+      addTranslations(language, translations)
+      writeStored(translationsKey, table)
+    }
     writeStored(storageKey, JSON.stringify(texts))
     if (JSON.stringify(texts) === JSON.stringify(rewordings)) return
     rewordings = texts

@@ -3,6 +3,7 @@ import { shallowReactive } from 'vue'
 import { language, locale } from '.'
 import type { Texts } from './catalog'
 import type { Language } from './languages'
+import { translationOf } from './translations'
 
 export type ServerPart = 'names' | 'errors'
 
@@ -13,10 +14,10 @@ export function addServerTexts(code: Language, part: ServerPart, originals: Text
   parts.set(`${code} ${part}`, { byKey: texts, byOriginal: new Map([...originals].reverse().map(([key, original]) => [original, texts.get(key)])) })
 }
 
-// The name of a class, product or passenger type. Only built-in names have translations; others are English outside Chinese pages.
+// The name of a class, product or passenger type. Unless it is built in or the operator has translated it, it is English outside Chinese pages.
 export function nameOf({ name, name_en }: { name: string; name_en: string }): string {
   const original = (locale.value === 'en' && name_en) || name || name_en
-  return parts.get(`${language.value} names`)?.byOriginal.get(original) ?? original
+  return translationOf(name_en || name) ?? parts.get(`${language.value} names`)?.byOriginal.get(original) ?? original
 }
 
 // A text that no catalog has is more specific than that of its code, so it is kept for those who can read it.

@@ -11,11 +11,12 @@ interface Visit {
   languages?: string[]
   modes?: string[]
   texts?: Record<string, string>
+  translations?: Record<string, string>
   failing?: RegExp
 }
 
 // Loads the modules anew, as a page does.
-async function visit({ browser = ['de'], languages = ['en', 'zh', 'de', 'fr', 'es'], modes = ['bus'], texts = {}, failing }: Visit = {}) {
+async function visit({ browser = ['de'], languages = ['en', 'zh', 'de', 'fr', 'es'], modes = ['bus'], texts = {}, translations, failing }: Visit = {}) {
   const requested: string[] = []
   vi.resetModules()
   setActivePinia(createPinia())
@@ -23,7 +24,7 @@ async function visit({ browser = ['de'], languages = ['en', 'zh', 'de', 'fr', 'e
   vi.stubGlobal('fetch', async (url: string) => {
     const name = /locales\/(.*)\.json/.exec(url)?.[1]
     if (name) requested.push(name)
-    const body = name ? catalog(name) : url.endsWith('/settings') ? { languages, modes } : { texts }
+    const body = name ? catalog(name) : url.endsWith('/settings') ? { languages, modes } : { texts, translations }
     return failing?.test(url) ? new Response('{}', { status: 502 }) : new Response(JSON.stringify(body))
   })
   const shop = { ...(await import('.')), ...(await import('./shopLanguage')), ...(await import('./serverTexts')), ...(await import('./format')), ...(await import('./placeName')) }
@@ -109,6 +110,20 @@ it('translates built-in names, and shows a German no Chinese ones', async () => 
   const { nameOf, placeName } = await visit()
   expect([{ name: '儿童', name_en: 'Child' }, { name: '滑雪板', name_en: 'Skis' }].map(nameOf)).toEqual(['Kind', 'Skis'])
   expect([{ name: 'München', name_en: 'Munich' }, { name: '慕尼黑', name_en: 'Munich' }].map(placeName)).toEqual(['München', 'Munich'])
+})
+
+it('shows the operator’s translations, also without the API, until they are taken back', async () => {
+  const translations = { Munich: 'München', Skis: 'Skier', 滑雪板: 'Snowboard' }
+  const names = ({ nameOf, placeName }: Awaited<ReturnType<typeof visit>>) => [
+    placeName({ name: '慕尼黑', name_en: 'Munich' }),
+    ...[{ name: '双板', name_en: 'Skis' }, { name: '滑雪板', name_en: '' }, { name: '', name_en: 'constructor' }].map(nameOf),
+  ]
+  const german = ['München', 'Skier', 'Snowboard', 'constructor']
+  expect(names(await visit({ translations }))).toEqual(german)
+  expect(names(await visit({ failing: /\/api\// }))).toEqual(german)
+  const later = await visit()
+  await flushPromises()
+  expect(names(later)).toEqual(['Munich', 'Skis', '滑雪板', 'constructor'])
 })
 
 it('translates a refusal by its text or its code, and rewords it', async () => {

@@ -1,10 +1,10 @@
 import { computed, ref } from 'vue'
 import { defineStore } from 'pinia'
 import { api } from '@/api/endpoints'
-import { connectSession } from '@/api/client'
+import { connectSession, post } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import { ApiError } from '@/api/problem'
-import type { NewAccount, NewSession, ProviderReturn, Session } from '@/api/types'
+import type { NewAccount, NewSession, ProviderReturn, Schemas, Session } from '@/api/types'
 import { clearTabState } from './tabState'
 
 interface SignedIn {
@@ -36,6 +36,11 @@ export const useSessionStore = defineStore('session', () => {
 
   async function signIn(credentials: Omit<NewSession, 'renewable'>) {
     open(credentials.username, await api.signIn({ ...credentials, renewable: true }))
+  }
+
+  async function signInByPhone(body: Schemas['PhoneSignIn']) {
+    const opened = await post('/phone-sign-ins', { body, anonymous: true })
+    open(opened.username, opened)
   }
 
   // Back from an identity provider.
@@ -101,7 +106,7 @@ export const useSessionStore = defineStore('session', () => {
     if (event.key === signOutKey) clearTabState()
   })
 
-  return { username, signedIn, signIn, returnFrom, register, adopt, signOut }
+  return { username, signedIn, signIn, signInByPhone, returnFrom, register, adopt, signOut }
 })
 
 const isFresh = ({ expiresAt }: SignedIn) => Date.parse(expiresAt) - marginMs > serverNow()

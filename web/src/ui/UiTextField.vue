@@ -3,10 +3,11 @@ import UiField from './UiField.vue'
 
 const { type = 'text' } = defineProps<{
   label: string
-  type?: 'text' | 'password' | 'email'
+  type?: 'text' | 'password' | 'email' | 'tel'
   error?: string
   hint?: string
   autocomplete?: string
+  inputmode?: 'numeric'
   maxlength?: number
   autofocus?: boolean
 }>()
@@ -20,6 +21,7 @@ const value = defineModel<string>({ required: true })
       v-model="value"
       :type="type"
       :autocomplete="autocomplete"
+      :inputmode="inputmode"
       :maxlength="maxlength"
       :autofocus="autofocus"
       :aria-describedby="describedBy"

@@ -8,10 +8,13 @@ import LetterLanguage from '@/features/account/LetterLanguage.vue'
 import NotificationSection from '@/features/account/NotificationSection.vue'
 import PasswordSection from '@/features/account/PasswordSection.vue'
 import SessionsSection from '@/features/account/SessionsSection.vue'
+import SignInPhoneSection from '@/features/account/SignInPhoneSection.vue'
 import TravellersSection from '@/features/account/TravellersSection.vue'
+import { useSettingsStore } from '@/stores/settings'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
+const store = useSettingsStore()
 const { data: me, problem, load } = useLoad(() => api.me())
 void load()
 
@@ -24,10 +27,11 @@ const changed = (now: Me) => (me.value = now)
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-if="!me && !problem" :label="$t('common.loading')" :rows="3" />
     <template v-if="me">
-      <EmailSection :me="me" @changed="load" />
+      <SignInPhoneSection v-if="me.sign_in_phone" :phone="me.sign_in_phone" @changed="load" />
+      <EmailSection v-if="me.email || store.settings?.sends_email" :me="me" @changed="load" />
       <TravellersSection />
       <NotificationSection />
-      <PasswordSection :username="me.username" />
+      <PasswordSection :username="me.username" :phone="me.sign_in_phone" />
       <FactorSection :me="me" @changed="load" />
       <SessionsSection />
       <LetterLanguage :me="me" @changed="changed" />

@@ -144,6 +144,20 @@ it('looks for journeys with changes by itself when nothing runs direct', async (
   expect(view.text()).not.toContain('Include changes')
 })
 
+it.each([[0, 'Sold out'], [1, 'Not enough seats']])('shows a connection whose second leg has %i seats for two as "%s", and searches on for one with seats', async (left, text) => {
+  vi.spyOn(api, 'direct').mockResolvedValue({ date: '2027-01-01', journeys: [] })
+  const [journey] = withSeats(7).journeys
+  const leg = (departure_id: string, available: number) => ({ ...sampleLeg(), departure_id, classes: withSeats(available).journeys[0]!.classes })
+  const full = { ...journey!, legs: [leg('a', 7), leg('b', left)], cheapest: null }
+  const slower = { ...journey!, legs: [leg('a', 7), leg('c', 7)], cheapest: { price: yuan(9), total: yuan(18), classes: ['second', 'second'] } }
+  vi.spyOn(api, 'planned').mockImplementation((_query, onlyAvailable) => Promise.resolve({ date: '2027-01-01', journeys: [onlyAvailable ? slower : full] }))
+  const { view } = await openResults(undefined, `2027-01-0${3 + left}`, { adults: '2', changes: '1' })
+  await vi.waitFor(() => expect(view.findAll('article')).toHaveLength(2))
+  const tiles = view.findAll<HTMLButtonElement>('[data-choice]').map((tile) => [tile.text(), tile.element.disabled])
+  expect(tiles).toEqual([[text, true], [expect.stringContaining('¥18'), false]])
+  expect(view.findAll('article li').map((each) => each.text().endsWith(text))).toEqual([false, true, false, false])
+})
+
 it('says that there is no service only after a search with changes', async () => {
   vi.spyOn(api, 'direct').mockResolvedValue({ date: '2026-12-31', journeys: [] })
   vi.spyOn(api, 'planned').mockResolvedValue({ date: '2026-12-31', journeys: [] })

@@ -2,12 +2,16 @@
 import { ref } from 'vue'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useLoad } from '@/composables/useLoad'
 import EraseAccount from '@/features/account/EraseAccount.vue'
 import PhoneSection from '@/features/account/PhoneSection.vue'
 import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+
+const { data: me, load } = useLoad(() => api.me())
+void load()
 
 const ordersOmitted = ref(false)
 const { run: download, pending: downloading, problem: failed } = useAsyncAction(async () => {
@@ -20,7 +24,7 @@ const { run: download, pending: downloading, problem: failed } = useAsyncAction(
 <template>
   <div class="mx-auto max-w-2xl space-y-5">
     <h1 class="text-3xl font-semibold tracking-tight">{{ $t('privacy.heading') }}</h1>
-    <PhoneSection />
+    <PhoneSection v-if="!me?.sign_in_phone || me.email_confirmed" />
     <section class="card space-y-4 p-5">
       <h2 class="text-xl font-semibold">{{ $t('privacy.exportHeading') }}</h2>
       <p>{{ $t('privacy.exportText') }}</p>
@@ -28,6 +32,6 @@ const { run: download, pending: downloading, problem: failed } = useAsyncAction(
       <UiNotice v-if="ordersOmitted">{{ $t('privacy.ordersOmitted') }}</UiNotice>
       <UiButton :pending="downloading" @click="download()">{{ $t('privacy.export') }}</UiButton>
     </section>
-    <EraseAccount />
+    <EraseAccount :me="me" />
   </div>
 </template>

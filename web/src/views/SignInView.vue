@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import AccountForm from '@/features/account/AccountForm.vue'
+import CustomerSignIn from '@/features/account/CustomerSignIn.vue'
 import ProviderButton from '@/features/account/ProviderButton.vue'
 import FindBookingLink from '@/features/guest/FindBookingLink.vue'
 import { ownPath } from '@/features/account/ownPath'
@@ -17,7 +17,7 @@ const goOn = () => void router.replace(next.value)
   <div class="mx-auto max-w-md">
     <h1 class="mb-5 text-3xl font-semibold tracking-tight">{{ $t('account.signIn') }}</h1>
     <div class="card p-5 sm:p-6">
-      <AccountForm @done="goOn" />
+      <CustomerSignIn @done="goOn" />
       <ProviderButton class="mt-5" :next="next" />
     </div>
     <FindBookingLink class="mt-4" />

@@ -101,7 +101,7 @@ class change_planner {
       TRY(price_change(book_, prices_,
                        {request_, old_, party_, legs_, given_back_, replaced_, fresh_}, plan_));
       if (request_.leg.seats.empty() && is_any_holder_away(*sale_.rules.products, tickets)) {
-        plan_.fee_free = ticket_indices(~std::uint64_t{0} >> (64 - tickets.size()));
+        plan_.fee_free = ticket_indices(ticket_mask::first(tickets.size()));
       }
     }
     TRY(check_capacity(book_, sale_.rules, tickets, given_back_));

@@ -121,8 +121,7 @@ void set_dependency(book const& b, std::uint32_t slot, std::size_t index, remain
   if (b.order(slot).status == order_status::reserved) {
     t.depends_on = slot;
     t.valid_if_paid = true;
-  } else if (auto const id = b.order(slot).id;
-             (b.changes().changing_tickets(id) >> index & 1U) != 0) {
+  } else if (auto const id = b.order(slot).id; b.changes().changing_tickets(id).has(index)) {
     t.depends_on = b.changes().changing_to(id);
   }
 }
@@ -141,7 +140,7 @@ std::vector<remaining_ticket> remaining_tickets(book const& b,
     auto const gone = b.refunded(slot) | mask_in(removal.tickets, o.id);
     auto const in_booking = booking_id(b, slot) == booking;
     for (auto i = std::size_t{0}; i < o.tickets; ++i) {
-      if ((gone >> i & 1U) == 0) {
+      if (!gone.has(i)) {
         auto const& t = b.ticket(o, i);
         set_dependency(
             b, slot, i,

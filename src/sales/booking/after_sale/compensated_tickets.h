@@ -12,8 +12,9 @@ namespace chepiao {
 // The rule that a compensated ticket is final: nobody refunds, changes or voids it, staff and
 // disruptions included. Bit i of `tickets` is ticket i of the order that has `compensated`.
 inline result<void> check_not_compensated(std::span<ticket_amount const> compensated,
-                                          std::uint64_t tickets) {
-  if ((listed_tickets(compensated) & tickets) != 0) return refuse(refusal_code::ticket_compensated);
+                                          ticket_mask tickets) {
+  if ((listed_tickets(compensated) & tickets).any())
+    return refuse(refusal_code::ticket_compensated);
   return {};
 }
 

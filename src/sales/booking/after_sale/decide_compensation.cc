@@ -23,7 +23,7 @@ namespace {
 struct claimed_order {
   order_id booking;
   std::vector<held_ticket> tickets;
-  std::uint64_t gone = 0;
+  ticket_mask gone{};
   ticket_amounts compensated;
   bool is_test = false;
   past_order const* past = nullptr;
@@ -39,7 +39,7 @@ result<claimed_order> order_of_claim(book const& b, compensation_claim const& cl
                          past.compensated,     past.is_test,       &past};
   }
   if (b.order(slot).status != order_status::ticketed) return refuse(refusal_code::already_refunded);
-  if ((b.changes().changing_tickets(claim.order) & listed_tickets(claim.totals)) != 0) {
+  if ((b.changes().changing_tickets(claim.order) & listed_tickets(claim.totals)).any()) {
     return refuse(refusal_code::change_pending);
   }
   auto order = b.view(slot, order_status::ticketed, b.refunded(slot));
@@ -54,8 +54,8 @@ result<tickets_compensated> compensation_of(book const& b,
   auto on_pass = std::size_t{0};
   for (auto const& [index, total] : claim.totals) {
     if (index >= order.tickets.size()) return refuse(refusal_code::unknown_ticket);
-    if ((order.gone & ticket_bit(index)) != 0) return refuse(refusal_code::already_refunded);
-    if ((listed_tickets(out.tickets) & ticket_bit(index)) != 0) {
+    if (order.gone.has(index)) return refuse(refusal_code::already_refunded);
+    if ((listed_tickets(out.tickets) & ticket_bit(index)).any()) {
       return refuse(refusal_code::invalid_field);
     }
     auto const& ticket = order.tickets[index];

@@ -61,7 +61,7 @@ class extras_planner {
         slot_{b.slot_of(request.order)},
         old_{b.view(slot_, order_status::ticketed, b.refunded(slot_))} {}
 
-  result<extras_plan> plan(std::uint64_t mask) {
+  result<extras_plan> plan(ticket_mask mask) {
     plan_.replaces = {.order = old_.order, .tickets = ticket_indices(mask), .keeps_places = true};
     plan_.credit = book_.worth(plan_.replaces.parts());
     plan_.pay_by = now_ + sale_.rules.limits.hold_time;
@@ -237,7 +237,7 @@ class extras_planner {
   extras_plan plan_{};
 };
 
-result<std::uint64_t> tickets_to_reissue(book const& b, change_extras const& request, instant now) {
+result<ticket_mask> tickets_to_reissue(book const& b, change_extras const& request, instant now) {
   auto const slot = TRY(own_order(b, request.order, request.account));
   TRY(check_ticketed(b.order(slot), refusal_code::not_changeable));
   if (request.tickets.empty()) return refuse(refusal_code::invalid_field, "tickets");
@@ -269,9 +269,9 @@ result<extras_plan> plan_extras(book const& b,
 
 }  // namespace
 
-result<void> check_reissue(book const& b, std::uint32_t slot, std::uint64_t tickets) {
+result<void> check_reissue(book const& b, std::uint32_t slot, ticket_mask tickets) {
   if (b.changes().is_changing(b.order(slot).id)) return refuse(refusal_code::change_pending);
-  if ((tickets & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
+  if ((tickets & b.checked_in(slot)).any()) return refuse(refusal_code::already_checked_in);
   if (booking_slots(b, slot).size() >= kOrdersPerBookingMax) {
     return refuse(refusal_code::too_many_changes);
   }

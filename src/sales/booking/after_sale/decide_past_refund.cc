@@ -14,7 +14,7 @@ namespace chepiao {
 namespace {
 
 struct past_refund {
-  std::uint64_t tickets = 0;
+  ticket_mask tickets{};
   minor_units amount{};
   minor_units kept{};  // the rest of the tickets' price
   voucher_id credit{};
@@ -25,12 +25,12 @@ result<past_refund> refund_of_tickets(order_recalled const& order, refund_past_o
   auto out = past_refund{};
   for (auto const index : asked.tickets) {
     if (index >= order.tickets.size()) return refuse(refusal_code::unknown_ticket, "ticket_ids");
-    out.tickets |= ticket_bit(index);
+    out.tickets.add(index);
   }
   for (auto i = std::uint8_t{0}; asked.tickets.empty() && i < order.tickets.size(); ++i) {
     out.tickets |= ticket_bit(i) & ~order.gone;
   }
-  if (out.tickets == 0 || (out.tickets & order.gone) != 0) {
+  if (out.tickets.empty() || (out.tickets & order.gone).any()) {
     return refuse(order.tickets.empty() ? refusal_code::not_refundable
                                         : refusal_code::already_refunded);
   }
@@ -85,7 +85,7 @@ event refund_event(refund_past_order const& asked, past_refund const& planned) {
     return event{std::move(refund)};
   };
   if (asked.of_fees) return by_staff(fee_returned{});
-  if (planned.tickets == 0) return by_staff(card_refunded{});
+  if (planned.tickets.empty()) return by_staff(card_refunded{});
   return by_staff(tickets_refunded{.order = {},
                                    .tickets = ticket_indices(planned.tickets),
                                    .fee = planned.kept,
@@ -99,7 +99,7 @@ result<quote_view> quote(book const& b, sale const&, refund_past_order const& as
   auto out = quote_view{};
   out.order = asked.past->facts.order;
   out.money = asked.past->facts.money;
-  if (planned.tickets != 0) {
+  if (planned.tickets.any()) {
     out.lines = {
         {.tickets = planned.tickets, .price = planned.amount + planned.kept, .fee = planned.kept}};
   }

@@ -5,7 +5,7 @@
 namespace chepiao {
 
 result<outcome> decide(book const& b, sale const&, return_fee const& asked, instant) {
-  // An order can have 255 idempotency keys, and the refunds of its tickets need 64 of them.
+  // An order can have 255 idempotency keys, and the refunds of its tickets need some of them.
   constexpr auto kKeysMax = 128;
   auto const slot = TRY(any_order(b, asked.order));
   auto const& o = b.order(slot);

@@ -37,10 +37,11 @@ event refund_of_void(book const& b, order_row const& o, account_id staff, std::s
     refund.reason = waiver_reason::sales_staff_error;
     return event{std::move(refund)};
   };
-  return o.tickets == 0 ? in_full(card_refunded{.order = o.id})
-                        : in_full(tickets_refunded{.order = o.id,
-                                                   .tickets = ticket_indices(all_tickets(o)),
-                                                   .returned_code = std::move(code)});
+  return o.tickets == 0
+             ? in_full(card_refunded{.order = o.id})
+             : in_full(tickets_refunded{.order = o.id,
+                                        .tickets = ticket_indices(ticket_mask::first(o.tickets)),
+                                        .returned_code = std::move(code)});
 }
 
 }  // namespace
@@ -49,12 +50,12 @@ result<outcome> decide(book const& b, sale const& s, void_sale const& asked, ins
   auto const slot = TRY(any_order(b, asked.order));
   auto const& o = b.order(slot);
   if (now >= asked.until) return refuse(refusal_code::void_too_late);
-  TRY(check_not_compensated(b.compensated(slot), all_tickets(o)));
-  if (!is_untouched_sale(b, slot) || (b.checked_in(slot) != 0 && !asked.undoes_check_ins)) {
+  TRY(check_not_compensated(b.compensated(slot), ticket_mask::first(o.tickets)));
+  if (!is_untouched_sale(b, slot) || (b.checked_in(slot).any() && !asked.undoes_check_ins)) {
     return refuse(refusal_code::not_voidable);
   }
   if (o.tickets > 0) {
-    auto const tickets = ticket_set{{o.id, all_tickets(o)}};
+    auto const tickets = ticket_set{{o.id, ticket_mask::first(o.tickets)}};
     TRY(check_children_left(b, s.rules, {tickets}));
   }
 
@@ -62,7 +63,7 @@ result<outcome> decide(book const& b, sale const& s, void_sale const& asked, ins
   auto out = outcome{.events = {},
                      .answer = recorded_result{.order = o.id,
                                                .status = order_status::refunded,
-                                               .refunded = o.tickets == 0 ? 0 : all_tickets(o)}};
+                                               .refunded = ticket_mask::first(o.tickets)}};
   for (auto const ticket : ticket_indices(b.checked_in(slot))) {
     out.events.emplace_back(check_in_undone{.departure = b.departure(b.ticket(o, ticket)).id,
                                             .order = o.id,

@@ -8,13 +8,13 @@
 namespace chepiao {
 namespace {
 
-result<std::uint64_t> named_tickets(order_row const& o, std::vector<std::uint8_t> const& indices) {
+result<ticket_mask> named_tickets(order_row const& o, std::vector<std::uint8_t> const& indices) {
   auto const field = [](std::size_t i) { return "ticket_ids[" + std::to_string(i) + "]"; };
-  auto mask = std::uint64_t{0};
+  auto mask = ticket_mask{};
   for (auto i = std::size_t{0}; i < indices.size(); ++i) {
     if (indices[i] >= o.tickets) return refuse(refusal_code::unknown_ticket, field(i));
-    auto const bit = std::uint64_t{1} << indices[i];
-    if ((mask & bit) != 0) return refuse(refusal_code::invalid_field, field(i));
+    auto const bit = ticket_bit(indices[i]);
+    if ((mask & bit).any()) return refuse(refusal_code::invalid_field, field(i));
     mask |= bit;
   }
   return mask;
@@ -22,11 +22,7 @@ result<std::uint64_t> named_tickets(order_row const& o, std::vector<std::uint8_t
 
 }  // namespace
 
-std::uint64_t all_tickets(order_row const& o) {
-  return o.tickets == 64 ? ~std::uint64_t{0} : (std::uint64_t{1} << o.tickets) - 1;
-}
-
-result<std::uint64_t> wanted_tickets(book const& b,
+result<ticket_mask> wanted_tickets(book const& b,
                                      std::uint32_t order,
                                      std::vector<std::uint8_t> const& indices,
                                      std::optional<quoted_cost> const& quoted,
@@ -34,14 +30,14 @@ result<std::uint64_t> wanted_tickets(book const& b,
   if (quoted && now >= quoted->valid_until) return refuse(refusal_code::quote_expired);
   auto const& o = b.order(order);
   auto const gone = b.refunded(order);
-  auto mask = all_tickets(o) & ~gone;
+  auto mask = ticket_mask::first(o.tickets) & ~gone;
   if (!indices.empty()) {
     mask = TRY(named_tickets(o, indices));
-    if ((mask & gone) != 0) return refuse(refusal_code::already_refunded);
+    if ((mask & gone).any()) return refuse(refusal_code::already_refunded);
   }
   mask = with_linked(b, o, mask);
   TRY(check_not_compensated(b.compensated(order), mask));
-  if ((mask & b.changes().changing_tickets(o.id)) != 0) return refuse(refusal_code::change_pending);
+  if ((mask & b.changes().changing_tickets(o.id)).any()) return refuse(refusal_code::change_pending);
   return mask;
 }
 

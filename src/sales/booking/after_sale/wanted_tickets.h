@@ -1,6 +1,5 @@
 #pragma once
 
-#include <bit>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -12,13 +11,10 @@
 
 namespace chepiao {
 
-// Every ticket of the order, bit by bit.
-std::uint64_t all_tickets(order_row const&);
-
-// The tickets of an order that something is asked of, bit by bit, with those that go with them; all
+// The tickets of an order that something is asked of, with those that go with them; all
 // that are left when none are named. Refusals: quote_expired, unknown_ticket, invalid_field (one
 // named twice), already_refunded, change_pending.
-result<std::uint64_t> wanted_tickets(book const&,
+result<ticket_mask> wanted_tickets(book const&,
                                      std::uint32_t order,
                                      std::vector<std::uint8_t> const& indices,
                                      std::optional<quoted_cost> const&,
@@ -30,11 +26,11 @@ result<void> check_ticketed(order_row const&, refusal_id otherwise);
 // Does it cost what was told? Refusal: quote_outdated.
 result<void> check_quoted(std::optional<quoted_cost> const&, quote_view const&);
 
-// Calls visit(index) for each bit, lowest first.
+// Calls visit(index) for each ticket, lowest first.
 template <typename Visit>
-void visit_tickets(std::uint64_t mask, Visit const& visit) {
-  for (; mask != 0; mask &= mask - 1) {
-    visit(static_cast<std::uint8_t>(std::countr_zero(mask)));
+void visit_tickets(ticket_mask mask, Visit const& visit) {
+  for (auto const index : ticket_indices(mask)) {
+    visit(index);
   }
 }
 

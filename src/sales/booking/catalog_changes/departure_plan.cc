@@ -136,7 +136,7 @@ void departure_planner::assess_order(departure_row const& row,
                                      departure_plan& out) {
   auto const slot = live.front().order;
   auto const& o = book_.order(slot);
-  auto without_place = std::uint64_t{0};
+  auto without_place = ticket_mask{};
   for (auto i = std::size_t{0}; i < live.size(); ++i) {
     if (!out.course || !has_place_on(*out.course, updates[i])) {
       without_place |= ticket_bit(live[i].index);
@@ -146,7 +146,7 @@ void departure_planner::assess_order(departure_row const& row,
   auto changed = std::vector<changed_ticket>{};
   for (auto i = std::size_t{0}; i < live.size(); ++i) {
     auto const& t = book_.ticket(o, live[i].index);
-    if ((without_place & ticket_bit(live[i].index)) != 0) {
+    if ((without_place & ticket_bit(live[i].index)).any()) {
       if (has_place_on(row, t)) {
         out.lost.push_back(live[i]);
       }

@@ -42,7 +42,8 @@ std::vector<order_affected> protect_retimed(
   if (!may_have_connections(b, slot)) return {};
   auto orders = booking_orders(b, slot);
   for (auto& order : orders) {
-    for (auto const i : ticket_indices(all_tickets(b.order(order.order)) & ~order.refunded)) {
+    auto const all = ticket_mask::first(b.order(order.order).tickets);
+    for (auto const i : ticket_indices(all & ~order.refunded)) {
       auto& route = order.routes[i];
       if (auto const future = times(b.ticket({order.order, i}))) {
         route.changed = leg_facts{route.current()};

@@ -24,7 +24,7 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
     auto const without = refunded(slot) | exchanges_.changing_tickets(o.id);
     for (auto i = std::uint8_t{0}; i < o.tickets; ++i) {
       auto const& t = ticket(o, i);
-      auto const boards = (without >> i & 1U) == 0 && t.departure == departure &&
+      auto const boards = !without.has(i) && t.departure == departure &&
                           t.place != ticket_place::none && there.serves(t.from, t.to);
       if (boards) {
         auto const& names = printed_[t.printed()];

@@ -36,12 +36,12 @@ result<outcome> decide(book const& b, sale const&, check_in const& asked, instan
   auto const& o = b.order(slot);
   if (asked.ticket >= o.tickets) return refuse(refusal_code::unknown_ticket);
   auto const gone = b.refunded(slot);
-  if ((gone >> asked.ticket & 1U) != 0) return refuse(refusal_code::already_refunded);
+  if (gone.has(asked.ticket)) return refuse(refusal_code::already_refunded);
   if (o.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
   // Who changes seats on the way has a ticket for each part, and is one passenger.
-  auto const parts = with_linked(b, o, std::uint64_t{1} << asked.ticket) & ~gone;
-  if ((b.checked_in(slot) & parts) != 0) return refuse(refusal_code::already_checked_in);
-  if ((b.changes().changing_tickets(o.id) & parts) != 0) {
+  auto const parts = with_linked(b, o, ticket_bit(asked.ticket)) & ~gone;
+  if ((b.checked_in(slot) & parts).any()) return refuse(refusal_code::already_checked_in);
+  if ((b.changes().changing_tickets(o.id) & parts).any()) {
     return refuse(refusal_code::change_pending);
   }
   auto const& t = b.ticket(o, asked.ticket);
@@ -70,7 +70,7 @@ result<outcome> decide(book const& b, sale const&, undo_check_in const& request,
   auto const& o = b.order(slot);
   if (request.ticket >= o.tickets) return refuse(refusal_code::unknown_ticket);
   auto const gone = b.refunded(slot);
-  if ((gone >> request.ticket & 1U) != 0) return refuse(refusal_code::already_refunded);
+  if (gone.has(request.ticket)) return refuse(refusal_code::already_refunded);
   if (o.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
   auto const& departure = b.departure(b.ticket(o, request.ticket));
   // Of an order's 255 idempotency keys, the rest are kept for its check-ins and refunds.
@@ -78,7 +78,7 @@ result<outcome> decide(book const& b, sale const&, undo_check_in const& request,
   if (!departure.stock || o.keys() >= kKeysMax) return refuse(refusal_code::check_in_closed);
   auto out = outcome{
       .events = {}, .answer = recorded_result{.order = o.id, .status = o.status, .refunded = gone}};
-  auto const linked = with_linked(b, o, std::uint64_t{1} << request.ticket);
+  auto const linked = with_linked(b, o, ticket_bit(request.ticket));
   visit_tickets(linked & b.checked_in(slot) & ~gone, [&](std::uint8_t ticket) {
     out.events.emplace_back(check_in_undone{
         .departure = departure.id, .order = o.id, .ticket = ticket, .staff = request.staff});

@@ -22,17 +22,17 @@ namespace chepiao {
 namespace {
 
 // Tickets of the order that are there and cannot be travelled with.
-std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& row) {
+ticket_mask affected(book const& b, std::uint32_t slot, departure_row const& row) {
   auto const& o = b.order(slot);
   auto const live = o.status == order_status::reserved || o.status == order_status::ticketed;
   auto const gone = b.refunded(slot);
-  auto mask = std::uint64_t{0};
+  auto mask = ticket_mask{};
   for (auto i = std::size_t{0}; live && i < o.tickets; ++i) {
     auto const& t = b.ticket(o, i);
     auto const kept = t.place != ticket_place::none && row.carries(t.from, t.to);
-    if ((gone & ticket_bit(i)) == 0 && b.departure(t).id == row.id && !kept) {
+    if (!gone.has(i) && b.departure(t).id == row.id && !kept) {
       auto const rights = b.rights_of(o, i);
-      mask |= !rights.is_kept || rights.may_be_moved ? ticket_bit(i) : 0;
+      if (!rights.is_kept || rights.may_be_moved) mask.add(i);
     }
   }
   // A compensated ticket is never settled, so it must not bring in its companions again and again.
@@ -42,7 +42,7 @@ std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& r
 
 // The check-in stays with the first part of a divided ticket, so any ticket of the order counts.
 bool has_checked_in(book const& b, std::uint32_t slot, departure_row const& row) {
-  return b.checked_in(slot) != 0 &&
+  return b.checked_in(slot).any() &&
          std::ranges::any_of(ticket_indices(b.checked_in(slot)), [&](std::uint8_t index) {
            return b.departure(b.ticket(b.order(slot), index)).id == row.id;
          });
@@ -53,7 +53,7 @@ bool has_checked_in(book const& b, std::uint32_t slot, departure_row const& row)
 std::vector<std::uint32_t> affected_orders(book const& b, departure_row const& row) {
   auto slots = std::vector<std::uint32_t>{};
   for (auto const slot : row.orders) {
-    if (b.is_order(slot) && affected(b, slot, row) != 0) {
+    if (b.is_order(slot) && affected(b, slot, row).any()) {
       slots.push_back(slot);
     }
   }
@@ -79,7 +79,7 @@ ticket_set affected_party(book const& b, order_tickets own, departure_row const&
   auto others = ticket_set{};
   for (auto const slot : booking_slots(b, b.slot_of(own.order))) {
     auto const part = order_tickets{b.order(slot).id, affected(b, slot, row)};
-    if (part.order == own.order || part.tickets == 0 ||
+    if (part.order == own.order || part.tickets.empty() ||
         b.order(slot).status != order_status::ticketed) {
       continue;
     }
@@ -120,10 +120,10 @@ std::optional<stop_index> interruption_of(book const& b,
 ticket_set part_to_split(book const& b, ticket_set const& party) {
   if (ticket_ids_in(party).size() <= kSplitTicketsMax) return party;
   auto const& o = b.order(party.front().order);
-  auto mask = std::uint64_t{0};
+  auto mask = ticket_mask{};
   for (auto const index : ticket_indices(party.front().tickets)) {
     auto const more = with_linked(b, o, mask | ticket_bit(index));
-    if (std::cmp_less_equal(std::popcount(more), kSplitTicketsMax)) mask = more;
+    if (more.count() <= kSplitTicketsMax) mask = more;
   }
   return {{o.id, mask}};
 }

@@ -9,11 +9,11 @@
 
 namespace chepiao {
 
-order_id moved_id(order_id old, std::uint64_t tickets, departure_id to) {
+order_id moved_id(order_id old, ticket_mask tickets, departure_id to) {
   auto text = byte_writer{};
   text.put(old.high);
   text.put(old.low);
-  text.put(tickets);
+  put_mask(text, tickets, tickets.is_wide() ? mask_width::wide : mask_width::narrow);
   text.put(to.service);
   text.put(to.day.days);
   auto const digest = sha256_of(text.bytes());
@@ -52,7 +52,7 @@ std::vector<ticket_id> tickets_moved_to(book const& b, ticket_id id) {
 ticket_id ticket_after_moves(book const& b, ticket_id shown, std::optional<departure_id> on) {
   auto const own = b.slot_of(shown.order);
   if (own == book::kNone || shown.index >= b.order(own).tickets ||
-      (b.refunded(own) >> shown.index & 1U) == 0) {
+      !b.refunded(own).has(shown.index)) {
     return shown;
   }
   auto found = std::vector<ticket_id>{};
@@ -60,7 +60,7 @@ ticket_id ticket_after_moves(book const& b, ticket_id shown, std::optional<depar
     auto const& o = b.order(slot);
     for (auto i = std::uint8_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
       auto const t = b.ticket(o, i);
-      if ((b.refunded(slot) >> i & 1U) == 0 && t.document == b.ticket(shown).document &&
+      if (!b.refunded(slot).has(i) && t.document == b.ticket(shown).document &&
           std::ranges::count(tickets_moved_to(b, {o.id, i}), shown) > 0) {
         found.push_back({o.id, i});
       }

@@ -12,7 +12,7 @@ namespace chepiao {
 
 // The id of the order that replaces these tickets, and whose first ticket is for `to`. Nobody
 // guesses it who does not know the old order's, and it tells a move from a buyer's change.
-order_id moved_id(order_id old, std::uint64_t tickets, departure_id to);
+order_id moved_id(order_id old, ticket_mask tickets, departure_id to);
 
 bool is_operator_move(book const&, std::uint32_t slot);
 

@@ -265,7 +265,7 @@ party_move move_party(
   if (tickets.empty()) return std::nullopt;
   auto events = std::vector<event>{};
   add_openings(s.rules, {&*place, 1}, events);
-  auto const all = ticket_indices(~std::uint64_t{0} >> (64 - tickets.size()));
+  auto const all = ticket_indices(ticket_mask::first(tickets.size()));
   auto const id = add_exchange(
       b, s, party, {.order = {}, .money = {}, .tickets = std::move(tickets)}, now, events);
   keep_fee_free(id, all, events);  // the passengers did not choose this departure
@@ -293,11 +293,11 @@ party_move split_party(book const& b,
   } else {
     std::ranges::transform(rest, std::back_inserter(tickets), &ticket_to_move::ticket);
   }
-  auto const all = ~std::uint64_t{0} >> (64 - tickets.size());
-  auto const of_rest = all >> origins.size() << origins.size();
+  auto const all = ticket_mask::first(tickets.size());
+  auto const of_rest = all & ~ticket_mask::first(origins.size());
   auto const id = add_exchange(
       b, s, party, {.order = {}, .money = {}, .tickets = std::move(tickets)}, now, events);
-  auto free = onward ? of_rest : 0;
+  auto free = onward ? of_rest : ticket_mask{};
   for (auto i = std::size_t{0}; i < origins.size(); ++i) {
     auto const old = b.ticket(origins[i]);
     if (old.checked_in) {
@@ -306,7 +306,7 @@ party_move split_party(book const& b,
                                             .ticket = static_cast<std::uint8_t>(i),
                                             .seen_at = now});
     } else if (!has_boarded(b, old, now)) {
-      free |= ticket_bit(i);
+      free.add(i);
     }
   }
   keep_fee_free(id, ticket_indices(free), events);

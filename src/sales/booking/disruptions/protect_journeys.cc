@@ -84,7 +84,7 @@ class journey_damage {
                       ? *same
                       : missed_.emplace_back(missed_train{{id.order}, &feeder, &leg});
     for (auto const& each : leg.tickets) {
-      train.tickets.tickets |= ticket_mask({&each.index, 1});
+      train.tickets.tickets.add(each.index);
     }
     if (expected_arrival(feeder.route) > expected_arrival(train.feeder->route)) {
       train.feeder = &feeder;

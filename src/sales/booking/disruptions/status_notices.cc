@@ -122,7 +122,7 @@ class status_change {
     for (auto i = std::uint8_t{0}; i < order.tickets; ++i) {
       auto const& t = book_.ticket(order, i);
       auto const& row = book_.departure(t);
-      if (&row != &row_ || (gone >> i & 1U) != 0 || t.place == ticket_place::none || !row.stock ||
+      if (&row != &row_ || gone.has(i) || t.place == ticket_place::none || !row.stock ||
           !row.route.run || row.route.run->stops.size() != row.stops ||
           !row.carries(t.from, t.to)) {
         continue;

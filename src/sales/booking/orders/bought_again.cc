@@ -102,7 +102,7 @@ std::optional<second_purchase> bought_again(book const& b,
   if (o.status != order_status::expired || o.tickets == 0 || b.changes().find(slot) != nullptr) {
     return std::nullopt;
   }
-  auto const old = b.view(slot, order_status{o.status}, 0);
+  auto const old = b.view(slot, order_status{o.status}, {});
   auto wish = same_wish(old);
   if (!wish || !is_still_offered(s.rules.schedule, old)) {
     return std::nullopt;

@@ -64,7 +64,7 @@ bool is_travelled(book const& b, std::uint32_t slot, leg_place const& leg) {
     moved = false;
     for (auto i = std::size_t{0}; i < o.tickets; ++i) {
       auto const& t = b.ticket(o, i);
-      if ((gone >> i & 1U) == 0 && takes_on(b, t, leg, at)) {
+      if (!gone.has(i) && takes_on(b, t, leg, at)) {
         at = t.to;
         moved = true;
       }

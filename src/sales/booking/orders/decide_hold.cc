@@ -68,7 +68,7 @@ quote_view cost_of(order_reserved const& made, instant now) {
   cost.promo = made.promo;
   for (auto i = std::size_t{0}; i < made.tickets.size(); ++i) {
     auto const price = made.tickets[i].price;
-    cost.lines.push_back({.tickets = std::uint64_t{1} << i, .price = price, .new_price = price});
+    cost.lines.push_back({.tickets = ticket_bit(i), .price = price, .new_price = price});
     cost.to_pay += price;
   }
   return cost;
@@ -198,7 +198,7 @@ result<outcome> hold(
 // with a promo code or a discount cannot be reduced: it was given for all of its tickets.
 result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, instant now) {
   auto const slot = TRY(own_order(b, asked.instead_of.value(), asked.account));
-  auto const old = b.view(slot, order_status{b.order(slot).status}, 0);
+  auto const old = b.view(slot, order_status{b.order(slot).status}, {});
   auto const has_discount = [](held_ticket const& t) {
     return !discounts_by_kind(*t.offer).empty();
   };

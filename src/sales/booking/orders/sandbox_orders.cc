@@ -12,7 +12,7 @@ minor_units worth_of_valid_tickets(book const& b, std::uint32_t slot) {
   auto const gone = b.refunded(slot);
   auto sum = minor_units{};
   for (auto i = std::size_t{0}; i < order.tickets; ++i) {
-    if ((gone >> i & 1U) == 0) {
+    if (!gone.has(i)) {
       sum += b.ticket(order, i).price();
     }
   }

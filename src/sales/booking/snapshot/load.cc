@@ -121,7 +121,7 @@ void book::load_refunds(byte_reader& in) {
     auto& refunds = refunds_.try_emplace(refunds_.end(), in.get<std::uint32_t>())->second;
     require(refunds.empty(), "refunds of an order twice");
     for (auto steps = in.get<std::uint8_t>(); steps > 0; --steps) {
-      auto const tickets = in.get<std::uint64_t>();
+      auto const tickets = get_mask(in, width());
       auto const amount = minor_units{in.get<std::int64_t>()};
       auto const changed = in.get<std::uint8_t>();
       require(changed <= 1, "neither refunded nor changed");
@@ -207,14 +207,14 @@ struct book::loaded_tickets {
 
 void book::load_tickets(byte_reader& bytes, std::uint32_t slot, loaded_tickets& loaded) {
   auto const& o = orders_[slot];
-  auto const live = holds_seats(o.status) ? ~refunded(slot) : 0;
+  auto const live = holds_seats(o.status) ? ~refunded(slot) : ticket_mask{};
   for (auto i = std::uint32_t{0}; i < o.tickets; ++i) {
     auto const t = load_ticket(bytes);
     auto const at = o.first_ticket + i;
     require(at < tickets_.slots() && loaded.expected[at], "a ticket twice, or where none is");
     loaded.expected[at] = false;
     loaded.unstored.emplace_back(at, t);
-    auto const is_live = (live >> i & 1U) != 0;
+    auto const is_live = live.has(i);
     if (is_live) {
       loaded.live.push_back(at);
     }
@@ -304,10 +304,10 @@ void book::index_loaded(std::vector<std::uint32_t> const& live_tickets) {
   }
 }
 
-void book::load_orders(byte_reader& bytes) {
+void book::load_orders(byte_reader& bytes, mask_width saved) {
   auto loaded = loaded_tickets{};
   loaded.places.resize(departures_.slots() / loaded_tickets::kGroupDepartures + 1);
-  tickets_.load(bytes, loaded.expected);
+  tickets_.load(bytes, saved, loaded.expected);
   loaded.live.reserve(tickets_.slots());
   load_refunds(bytes);
   auto const slots = bytes.get<std::uint32_t>();
@@ -347,7 +347,7 @@ void book::load_orders(byte_reader& bytes) {
     o.set_times(created_at, expires_at);
     require(o.account < accounts_.slots(), "an order of no account");
     require(money < currencies_.size(), "an order without a currency");
-    require(o.tickets <= kTicketsPerOrderMax, "an order of too many tickets");
+    require(o.tickets <= tickets_.longest_run(), "an order of too many tickets");
     require(o.tickets > 0 || !o.has_refunds, "a refund of no ticket");
     o.money = money & 0x7FU;
     orders_.load_row(o);
@@ -380,7 +380,7 @@ void book::seek_over() {
 }
 
 void book::load_journey_changes(byte_reader& in) {
-  for (auto const slot : exchanges_.load_journey_changes(in)) {
+  for (auto const slot : exchanges_.load_journey_changes(in, width())) {
     auto const& change = *exchanges_.find(slot);
     require(is_order(slot) && (!change.pending || fits(slot, change)),
             "a change of tickets that cannot be");
@@ -390,7 +390,7 @@ void book::load_journey_changes(byte_reader& in) {
 // What belongs to some orders only.
 void book::load_side_tables(byte_reader& in) {
   waiting_.load(in);
-  exchanges_.load(in);
+  exchanges_.load(in, width());
   conduct_.load(in);
   disruptions_.load(in);
   for (auto const id : disruptions_.departures()) {
@@ -416,7 +416,7 @@ void book::load_side_tables(byte_reader& in) {
   }
 }
 
-void book::load(byte_reader& in) {
+void book::load(byte_reader& in, mask_width saved) {
   printed_.load(in);
   auto const currencies = in.get<std::uint32_t>();
   require(currencies <= 128, "too many currencies");
@@ -428,7 +428,7 @@ void book::load(byte_reader& in) {
   }
   load_departures(in);
   load_accounts(in);
-  load_orders(in);
+  load_orders(in, saved);
   load_side_tables(in);
   over_since_ = get_instant(in);
   ledger_.load(in);

@@ -121,7 +121,7 @@ void book::save(deferred_bytes& image) const {
     out.put(slot);
     out.put(static_cast<std::uint8_t>(refunds.size()));
     for (auto const& one : refunds) {
-      out.put(one.tickets);
+      put_mask(out, one.tickets, width());
       out.put(count(one.amount));
       out.put(static_cast<std::uint8_t>(one.changed ? 1 : 0));
     }
@@ -130,7 +130,7 @@ void book::save(deferred_bytes& image) const {
   image.defer(producer_of_orders(orders_.freeze(), tickets_.freeze()));
   orders_.save_free(out);
   waiting_.save(out);
-  exchanges_.save(out);
+  exchanges_.save(out, width());
   conduct_.save(out);
   disruptions_.save(out);
   out.put(over_since_.time_since_epoch().count());

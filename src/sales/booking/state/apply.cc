@@ -129,7 +129,7 @@ void book::apply(ticket_checked_in const& e, instant) {
   auto const slot = existing(e.order);
   auto const& o = orders_[slot];
   CHECK(o.status == order_status::ticketed && e.ticket < o.tickets);
-  CHECK((refunded(slot) >> e.ticket & 1U) == 0);
+  CHECK(!refunded(slot).has(e.ticket));
   auto t = tickets_[o.first_ticket + e.ticket];
   CHECK(!t.checked_in && departures_[t.departure].id == e.departure);
   t.checked_in = true;
@@ -210,10 +210,10 @@ bool book::fits(std::uint32_t slot, exchange_row const& change) const {
   auto const are_all = [&](ticket_set const& set, bool gone) {
     return std::ranges::all_of(set, [&](order_tickets const& part) {
       auto const old = slot_of(part.order);
-      return old != kNone && orders_[old].account == orders_[slot].account && part.tickets != 0 &&
-             std::bit_width(part.tickets) <= orders_[old].tickets &&
+      return old != kNone && orders_[old].account == orders_[slot].account && part.tickets.any() &&
+             (part.tickets & ~ticket_mask::first(orders_[old].tickets)).empty() &&
              (gone || orders_[old].status == order_status::ticketed) &&
-             (part.tickets & refunded(old)) == (gone ? part.tickets : 0);
+             (part.tickets & refunded(old)) == (gone ? part.tickets : ticket_mask{});
     });
   };
   return are_all(change.parts(), false) && are_all(change.rebooks, true);
@@ -419,20 +419,19 @@ void book::apply(order_widened const& e, instant) {
   waiting_.widen(existing(e.order), e.known, e.wishes);
 }
 
-std::uint64_t book::mask_of(order_row const& o, std::vector<std::uint8_t> const& tickets) {
-  auto mask = std::uint64_t{0};
+ticket_mask book::mask_of(order_row const& o, std::vector<std::uint8_t> const& tickets) {
+  auto mask = ticket_mask{};
   for (auto const index : tickets) {
-    auto const bit = std::uint64_t{1} << (index & 63U);
-    CHECK(index < o.tickets && (mask & bit) == 0);
-    mask |= bit;
+    CHECK(index < o.tickets && !mask.has(index));
+    mask.add(index);
   }
   return mask;
 }
 
-minor_units book::worth(order_row const& o, std::uint64_t tickets) const {
+minor_units book::worth(order_row const& o, ticket_mask tickets) const {
   auto sum = minor_units{};
-  for (auto left = tickets; left != 0; left &= left - 1) {
-    sum += ticket(o, static_cast<std::size_t>(std::countr_zero(left))).price();
+  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+    if (tickets.has(i)) sum += ticket(o, i).price();
   }
   return sum;
 }
@@ -452,7 +451,7 @@ void book::apply(tickets_refunded const& e, instant at) {
   auto const& o = orders_[slot];
   CHECK(o.status == order_status::ticketed);
   auto const mask = mask_of(o, e.tickets);
-  CHECK(mask != 0 && (mask & refunded(slot)) == 0);
+  CHECK(mask.any() && (mask & refunded(slot)).empty());
   CHECK(e.amount + e.fee == worth(o, mask));
   for (auto const index : e.tickets) {
     unsell(o.first_ticket + index);
@@ -478,7 +477,7 @@ void book::note_gone(std::uint32_t slot, refund_row gone, instant at) {
   auto& all = refunds_[slot];
   all.push_back(gone);
   o.has_refunds = true;
-  if (std::popcount(refunded(slot)) == o.tickets) {
+  if (refunded(slot).count() == o.tickets) {
     move_on(o, std::ranges::any_of(all, &refund_row::changed) ? order_status::changed
                                                               : order_status::refunded);
     --accounts_[o.account].open;

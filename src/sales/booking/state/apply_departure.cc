@@ -118,9 +118,9 @@ std::vector<book::ticket_ref> book::live_tickets_on(departure_row const& row) co
     auto const& o = orders_[slot];
     auto const live =
         o.used && (o.status == order_status::reserved || o.status == order_status::ticketed);
-    auto const gone = live ? refunded(slot) : 0;
+    auto const gone = live ? refunded(slot) : ticket_mask{};
     for (auto i = std::uint8_t{0}; live && i < o.tickets; ++i) {
-      if ((gone >> i & 1U) == 0 && &departure(ticket(o, i)) == &row) {
+      if (!gone.has(i) && &departure(ticket(o, i)) == &row) {
         out.push_back({.order = slot, .index = i});
       }
     }

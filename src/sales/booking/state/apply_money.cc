@@ -37,7 +37,7 @@ void book::apply(sale_voided const& e, instant) {
 
 void book::apply(fee_returned const& e, instant at) {
   auto const back = repayment{ledger_account::fees, e.amount, e.refunded_to};
-  if (recalled_) return refund_recalled(back, {}, 0, at);
+  if (recalled_) return refund_recalled(back, {}, {}, at);
   auto const slot = existing(e.order);
   CHECK(e.amount > minor_units{} && e.amount <= fees_kept(slot));
   pay_back(slot, back, at);

@@ -89,7 +89,7 @@ void book::apply(card_issued const& e, instant) {
 void book::apply(card_refunded const& e, instant at) {
   auto const of_pass = repayment{ledger_account::revenue, e.amount, e.refunded_to, e.voucher};
   if (recalled_) {
-    refund_recalled(of_pass, e.fee, 0, at);
+    refund_recalled(of_pass, e.fee, {}, at);
     return;
   }
   auto const slot = existing(e.order);

@@ -65,7 +65,7 @@ void book::apply(order_recalled const& e, instant at) {
 
 void book::refund_recalled(repayment const& back,
                            minor_units fee,
-                           std::uint64_t tickets,
+                           ticket_mask tickets,
                            instant at) {
   auto const past = std::exchange(recalled_, std::nullopt).value();
   send_back(past.account, past.money, back, at);

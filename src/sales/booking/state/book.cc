@@ -62,8 +62,8 @@ minor_units book::due(std::uint32_t slot) const {
   return (change == nullptr ? price : change->due(price)) - redeemed;
 }
 
-std::uint64_t book::refunded_by(std::uint32_t slot, std::size_t refunds) const {
-  auto mask = std::uint64_t{0};
+ticket_mask book::refunded_by(std::uint32_t slot, std::size_t refunds) const {
+  auto mask = ticket_mask{};
   if (refunds == 0) {
     return mask;
   }
@@ -79,8 +79,8 @@ std::size_t book::refunds(std::uint32_t slot) const {
   return orders_[slot].has_refunds ? refunds_.at(slot).size() : 0;
 }
 
-order_status book::status_without(std::uint32_t slot, std::uint64_t gone) const {
-  if (std::popcount(gone) < orders_[slot].tickets) {
+order_status book::status_without(std::uint32_t slot, ticket_mask gone) const {
+  if (gone.count() < orders_[slot].tickets) {
     return order_status::ticketed;
   }
   auto const found = refunds_.find(slot);
@@ -89,7 +89,7 @@ order_status book::status_without(std::uint32_t slot, std::uint64_t gone) const 
   return changed ? order_status::changed : order_status::refunded;
 }
 
-std::uint64_t book::refunded(std::uint32_t slot) const {
+ticket_mask book::refunded(std::uint32_t slot) const {
   return refunded_by(slot, refunds(slot));
 }
 
@@ -109,11 +109,11 @@ minor_units book::fees_kept(std::uint32_t slot) const {
   return kept - other.reclaimed - other.returned;
 }
 
-std::uint64_t book::checked_in(std::uint32_t slot) const {
+ticket_mask book::checked_in(std::uint32_t slot) const {
   auto const& o = orders_[slot];
-  auto mask = std::uint64_t{0};
+  auto mask = ticket_mask{};
   for (auto i = std::size_t{0}; i < o.tickets; ++i) {
-    mask |= std::uint64_t{ticket(o, i).checked_in ? 1U : 0U} << i;
+    if (ticket(o, i).checked_in) mask.add(i);
   }
   return mask;
 }
@@ -250,7 +250,7 @@ bool waits(order_status status) {
 
 }  // namespace
 
-order_view book::view(std::uint32_t slot, order_status status, std::uint64_t refunded) const {
+order_view book::view(std::uint32_t slot, order_status status, ticket_mask refunded) const {
   auto const& o = orders_[slot];
   auto out = order_view{.order = o.id,
                         .account = owner(o),
@@ -303,13 +303,13 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
       out.returned = change->left_over(out.total);
     }
   }
-  if (refunded != 0) {
+  if (refunded.any()) {
     auto const found = refunds_.find(slot);
     CHECK(found != refunds_.end());
     for (auto const& one : found->second) {
-      if ((one.tickets & ~refunded) == 0) {
+      if ((one.tickets & ~refunded).empty()) {
         out.returned += one.amount;
-        out.changed |= one.changed ? one.tickets : 0;
+        out.changed |= one.changed ? one.tickets : ticket_mask{};
       }
     }
   }

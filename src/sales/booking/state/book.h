@@ -88,7 +88,7 @@ struct account_row {
 
 // Tickets of an order that went at once: they were refunded, or changed for those of another order.
 struct refund_row {
-  std::uint64_t tickets = 0;  // bit i: ticket i
+  ticket_mask tickets{};
   minor_units amount{};       // what went back to the buyer
   bool changed = false;
 };
@@ -99,7 +99,7 @@ struct refund_row {
 class book {
  public:
   static constexpr auto kNone = slot_index::kNone;
-  static constexpr auto kTicketsPerOrderMax = ticket_runs::kRunMax;  // a refund mask has 64 bits
+  static constexpr auto kTicketsPerOrderMax = ticket_runs::kRunMax;
   static constexpr auto kLeavingAtOnce = std::size_t{1024};
 
   // --- what decisions read
@@ -129,16 +129,16 @@ class book {
   // that they replace, or the deposit of one that waits for seats; less what vouchers have paid.
   minor_units due(std::uint32_t slot) const;
   // Bit i: ticket i is gone, refunded or changed.
-  std::uint64_t refunded(std::uint32_t slot) const;
+  ticket_mask refunded(std::uint32_t slot) const;
   // Bit i: somebody passed a gate with ticket i.
-  std::uint64_t checked_in(std::uint32_t slot) const;
+  ticket_mask checked_in(std::uint32_t slot) const;
   // What the order's tickets have got for delays.
   std::span<ticket_amount const> compensated(std::uint32_t slot) const;
   // The tickets that went with the first `refunds` refunds of the order, and how many there are.
-  std::uint64_t refunded_by(std::uint32_t slot, std::size_t refunds) const;
+  ticket_mask refunded_by(std::uint32_t slot, std::size_t refunds) const;
   std::size_t refunds(std::uint32_t slot) const;
   // Of an order with tickets, when those in the mask are refunded and earlier ones are as they are.
-  order_status status_without(std::uint32_t slot, std::uint64_t gone) const;
+  order_status status_without(std::uint32_t slot, ticket_mask gone) const;
   std::size_t orders() const { return orders_.size(); }
   waiting_orders const& waitlist() const { return waiting_; }
   exchanges const& changes() const { return exchanges_; }
@@ -215,7 +215,7 @@ class book {
   std::size_t departures() const { return departures_.size(); }
 
   // The order as it was when it had this status and these tickets were refunded.
-  order_view view(std::uint32_t slot, order_status, std::uint64_t refunded) const;
+  order_view view(std::uint32_t slot, order_status, ticket_mask refunded) const;
 
   // --- the fold; `at` is the record's log time. CHECKs that the event fits.
   void apply(departure_opened const&, instant at);
@@ -281,7 +281,8 @@ class book {
   // --- the whole book as bytes; load() into a new book only, throws corrupt_bytes. The keys of the
   // orders are to be added after load(), and then seek_over() called.
   void save(deferred_bytes&) const;
-  void load(byte_reader&);
+  void load(byte_reader&, mask_width);
+  mask_width width() const { return tickets_.width(); }
   // What snapshots of the first releases do not have: payments and waiting rooms.
   void save_added(deferred_bytes&) const;
   void load_added(byte_reader&);
@@ -368,10 +369,10 @@ class book {
   };
   void pay_back(std::uint32_t slot, repayment const&, instant at);
   void send_back(account_id, currency, repayment const&, instant at);
-  void refund_recalled(repayment const&, minor_units fee, std::uint64_t tickets, instant at);
-  static std::uint64_t mask_of(order_row const&, std::vector<std::uint8_t> const&);
+  void refund_recalled(repayment const&, minor_units fee, ticket_mask tickets, instant at);
+  static ticket_mask mask_of(order_row const&, std::vector<std::uint8_t> const&);
   void note_gone(std::uint32_t slot, refund_row, instant at);
-  minor_units worth(order_row const&, std::uint64_t tickets) const;
+  minor_units worth(order_row const&, ticket_mask tickets) const;
   bool holds(hold_queue::entry const&) const;
   bool may_leave(std::uint32_t slot) const;
   bool may_be_rebooked(std::uint32_t slot) const;
@@ -384,7 +385,7 @@ class book {
   void add_order_to(std::uint32_t departure, std::uint32_t order);
   void load_departures(byte_reader&);
   void load_accounts(byte_reader&);
-  void load_orders(byte_reader&);
+  void load_orders(byte_reader&, mask_width);
   struct loaded_tickets;
   void load_tickets(byte_reader&, std::uint32_t slot, loaded_tickets&);
   void occupy_loaded(loaded_tickets&);

@@ -15,11 +15,11 @@ std::span<ticket_amount const> book::compensated(std::uint32_t slot) const {
 void book::apply(tickets_compensated const& e, instant at) {
   auto const back = repayment{ledger_account::revenue, e.amount(), e.refunded_to, e.voucher};
   if (recalled_) {
-    refund_recalled(back, {}, 0, at);
+    refund_recalled(back, {}, {}, at);
     return;
   }
   auto const slot = existing(e.order);
-  CHECK((listed_tickets(e.tickets) & refunded(slot)) == 0);
+  CHECK((listed_tickets(e.tickets) & refunded(slot)).empty());
   pay_back(slot, back, at);
   add_amounts_to(compensated_[slot], e.tickets);
 }

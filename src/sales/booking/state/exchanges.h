@@ -16,7 +16,7 @@ namespace chepiao {
 struct exchange_row {
   order_id old_order;
   std::uint32_t old_slot = ~std::uint32_t{0};  // while it is pending
-  std::uint64_t tickets = 0;                   // of the old order, bit by bit
+  ticket_mask tickets{};                   // of the old order
   minor_units credit{};                        // what they are worth
   minor_units fee{};                           // for the change, and on the difference
   bool pending = true;                         // the old tickets are still there
@@ -54,18 +54,18 @@ class exchanges {
   // By which new order.
   std::uint32_t changing_to(order_id old_order) const { return changing_.at(old_order); }
   // Which of them, bit by bit.
-  std::uint64_t changing_tickets(order_id old_order) const;
+  ticket_mask changing_tickets(order_id old_order) const;
   // The orders whose `old_order` this is, whatever became of them.
   std::vector<std::uint32_t> changes_of(order_id old_order) const;
 
   // load() into a new one; throws corrupt_bytes.
-  void save(byte_writer&) const;
-  void load(byte_reader&);
+  void save(byte_writer&, mask_width) const;
+  void load(byte_reader&, mask_width);
   // `others` and `rebooks`, which snapshots have from version 11 on. Loaded after load(); gives the
   // orders that have some.
   bool has_journey_changes() const;
-  void save_journey_changes(byte_writer&) const;
-  std::vector<std::uint32_t> load_journey_changes(byte_reader&);
+  void save_journey_changes(byte_writer&, mask_width) const;
+  std::vector<std::uint32_t> load_journey_changes(byte_reader&, mask_width);
 
  private:
   std::map<std::uint32_t, exchange_row> rows_;

@@ -16,7 +16,7 @@ bool book::may_be_rebooked(std::uint32_t slot) const {
     return false;
   }
   for (auto const& gone : refunds_.at(slot)) {
-    for (auto const index : ticket_indices(gone.changed ? 0 : gone.tickets)) {
+    for (auto const index : ticket_indices(gone.changed ? ticket_mask{} : gone.tickets)) {
       auto const t = ticket(o, index);
       auto const* const history = find_history(o.first_ticket + index);
       if (departure(t).stock &&
@@ -85,7 +85,7 @@ void book::remove(std::uint32_t slot) {
   auto const travelled = o.status == order_status::ticketed;
   auto const gone = refunded(slot);
   for (auto i = std::uint32_t{0}; i < o.tickets; ++i) {
-    if (travelled && ((gone >> i) & 1U) == 0) {
+    if (travelled && !gone.has(i)) {
       give(o.first_ticket + i);
     }
     histories_.erase(o.first_ticket + i);

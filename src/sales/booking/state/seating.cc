@@ -316,13 +316,13 @@ void add_borrowers(book const& b, std::vector<departure_restocked::new_place>& p
   for (auto i = std::size_t{0}, lenders = places.size(); i < lenders; ++i) {
     auto place = places[i];
     auto const changing = b.changes().changing_tickets(place.order);
-    if ((changing & ticket_bit(place.ticket)) == 0) {
+    if (!changing.has(place.ticket)) {
       continue;
     }
     if (auto const slot = b.changes().changing_to(place.order); b.supplement(slot).keeps_places) {
       place.order = b.order(slot).id;
       place.ticket =
-          static_cast<std::uint8_t>(std::popcount(changing & (ticket_bit(place.ticket) - 1)));
+          static_cast<std::uint8_t>((changing & ticket_mask::first(place.ticket)).count());
       places.push_back(std::move(place));
     }
   }

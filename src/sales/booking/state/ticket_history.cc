@@ -100,8 +100,7 @@ ticket_route book::route_of(std::uint32_t ticket, bool is_live) const {
 
 ticket_route book::route_of(order_row const& o, std::size_t index) const {
   auto const has_tickets = o.status == order_status::reserved || o.status == order_status::ticketed;
-  auto const is_live =
-      has_tickets && (!o.has_refunds || (refunded(slot_of(o.id)) >> index & 1U) == 0);
+  auto const is_live = has_tickets && (!o.has_refunds || !refunded(slot_of(o.id)).has(index));
   return route_of(slot_of_ticket(o, index), is_live);
 }
 

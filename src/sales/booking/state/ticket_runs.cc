@@ -7,6 +7,7 @@ namespace chepiao {
 
 std::uint32_t ticket_runs::add(std::size_t tickets) {
   CHECK(tickets >= 1 && tickets <= kRunMax);
+  if (tickets > longest_run()) width_ = mask_width::wide;
   auto& free = free_[tickets];
   if (!free.empty()) {
     auto const first = free.back();
@@ -28,7 +29,7 @@ void ticket_runs::remove(std::uint32_t first, std::size_t tickets) {
 
 void ticket_runs::save(byte_writer& out) const {
   out.put(static_cast<std::uint32_t>(slots()));
-  for (auto tickets = std::size_t{1}; tickets <= kRunMax; ++tickets) {
+  for (auto tickets = std::size_t{1}; tickets <= longest_run(); ++tickets) {
     out.put(static_cast<std::uint32_t>(free_[tickets].size()));
     for (auto const first : free_[tickets]) {
       out.put(first);
@@ -36,14 +37,15 @@ void ticket_runs::save(byte_writer& out) const {
   }
 }
 
-void ticket_runs::load(byte_reader& in, std::vector<bool>& used) {
+void ticket_runs::load(byte_reader& in, mask_width width, std::vector<bool>& used) {
+  width_ = width;
   auto const slots = in.get<std::uint32_t>();
   if (slots > in.left()) {  // a ticket, and a free one too, takes more than a byte
     throw corrupt_bytes{"booking: fewer tickets than it says"};
   }
   add_slots(slots);
   used.assign(slots, true);
-  for (auto tickets = std::size_t{1}; tickets <= kRunMax; ++tickets) {
+  for (auto tickets = std::size_t{1}; tickets <= longest_run(); ++tickets) {
     for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
       auto const first = in.get<std::uint32_t>();
       for (auto i = first; i < first + tickets; ++i) {

@@ -190,7 +190,7 @@ outcome with_rights(sale const& s, departure_row const& at, order_granted const&
                 : seconds{0};
   auto const is_late = late > seconds{0} && late >= s.rules.limits.fee_free_delay;
   if (is_late || is_any_holder_away(*s.rules.products, granted.tickets)) {
-    auto const all = ticket_indices((std::uint64_t{1} << granted.tickets.size()) - 1);
+    auto const all = ticket_indices(ticket_mask::first(granted.tickets.size()));
     auto const change = is_late ? order_change::delayed : order_change::schedule_changed;
     out.events.emplace_back(order_affected{.order = granted.order,
                                            .change = change,

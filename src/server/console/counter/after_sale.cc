@@ -169,7 +169,8 @@ result<counter_response> finish_after_sale(request_context const& c,
   auto paid_out = std::vector<cash_movement>{};
   if (query.pay_out && caller_may(c, "payOutCash") &&
       decided.order.status != order_status::reserved) {
-    auto const id = TRY(payout_identity(c, decided.order.refunded));
+    auto const& [first, second, third, fourth] = decided.order.refunded.words;
+    auto const id = TRY(payout_identity(c, first + second + third + fourth));
     auto const paid = pay_from_drawer(c, decided.order,
                                       {.orders = orders,
                                        .clerk = c.caller,
@@ -263,7 +264,7 @@ result<counter_response> return_kept_fee(request_context const& c,
 }
 
 bool may_offer_void(request_context const& c, order_view const& order) {
-  return order.status == order_status::ticketed && (order.refunded | order.checked_in) == 0 &&
+  return order.status == order_status::ticketed && (order.refunded | order.checked_in).empty() &&
          !order.replaces && !order.waits_for && caller_may(c, "voidSale");
 }
 

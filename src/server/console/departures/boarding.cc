@@ -190,7 +190,7 @@ async_result<check_in_response> answer_check_in(request_context const& c,
   if (!decided) {
     return c.run_on(pool_name::readers, [&c, id]() -> result<check_in_response> {
       auto const stored = TRY(find_stored_order(c, id.order, std::nullopt));
-      auto const is_refunded = (stored.refunded >> id.index & 1U) != 0;
+      auto const is_refunded = stored.refunded.has(id.index);
       return refuse(is_refunded ? refusal_code::already_refunded : refusal_code::check_in_closed);
     });
   }

@@ -47,9 +47,9 @@ struct message_audience {
 };
 
 // The tickets that the operator has refunded or moved, bit by bit.
-std::uint64_t disrupted_tickets(sql::connection& db, order_id order) {
+ticket_mask disrupted_tickets(sql::connection& db, order_id order) {
   constexpr auto kEntriesMax = std::size_t{500};
-  auto out = std::uint64_t{0};
+  auto out = ticket_mask{};
   if (auto const indexed = find_indexed_order(db, order)) {
     for (auto const& each : timeline_of(db, indexed->number, kEntriesMax)) {
       if (each.cause == refund_cause::disruption) out |= each.tickets;
@@ -67,12 +67,13 @@ result<std::map<order_id, addressed_booking>> bookings_on_departure(request_cont
   for (auto const& each : orders_of_departure(db, id)) {
     auto const order = c.orders.find(each.order);
     if (!order || !was_ticketed(order->status)) continue;
-    auto const disrupted = order->refunded != 0 ? disrupted_tickets(db, each.order) : 0;
+    auto const disrupted =
+        order->refunded.any() ? disrupted_tickets(db, each.order) : ticket_mask{};
     for (auto i = std::size_t{0}; i < order->tickets.size(); ++i) {
       auto const& ticket = order->tickets[i];
       auto const& route = order->routes.at(i);
-      auto const is_valid = (order->refunded >> i & 1U) == 0;
-      auto const is_stranded = route.status.cancelled && (disrupted >> i & 1U) != 0;
+      auto const is_valid = !order->refunded.has(i);
+      auto const is_stranded = route.status.cancelled && disrupted.has(i);
       if (ticket.departure != id || (!is_valid && !is_stranded)) continue;
       auto& booking =
           out.try_emplace(order->booking,
@@ -84,16 +85,29 @@ result<std::map<order_id, addressed_booking>> bookings_on_departure(request_cont
   return out;
 }
 
-result<message_audience> audience_of(request_context const& c, departure_id id) {
+// A text message that is cut short could mislead.
+bool can_carry(request_context const& c, std::string const& address, std::string_view text) {
+  if (!outbound::is_phone_number(address)) {
+    // Without any provider, the preview still shows who would get it.
+    return c.outbox == nullptr ? outbound::mail_address_in(address).has_value()
+                               : c.outbox->reaches(address);
+  }
+  auto const provider = c.outbox != nullptr ? c.outbox->sms_provider() : nullptr;
+  return provider && provider->accepts(address) &&
+         character_count(text) <= provider->news_characters_max;
+}
+
+result<message_audience> audience_of(request_context const& c, departure_message const& message) {
+  auto const id = message.departure;
   TRY(catch_up_read_models(c));
   auto bookings =
       TRY(c.reporting.read([&](sql::connection& db) { return bookings_on_departure(c, db, id); }));
   auto out = message_audience{};
   for (auto& [order, each] : bookings) {
     auto const profile = c.accounts.accounts().profile_of(each.account);
-    if (profile) each.to = {.address = profile->email, .speaks = profile->speaks};
+    if (profile) each.to = {.address = profile->address(), .speaks = profile->speaks};
     auto const is_reachable =
-        profile && profile->is_email_confirmed && outbound::mail_address_in(profile->email);
+        profile && profile->has_usable_address() && can_carry(c, each.to.address, message.text);
     (is_reachable ? out.reachable : out.unreachable).push_back(std::move(each));
   }
   return out;
@@ -120,7 +134,7 @@ outbound::letter message_email_for(request_context const& c,
 result<contract::DepartureMessagePreview> preview_departure_message(
     request_context const& c, contract::DepartureMessage const& body) {
   auto const message = TRY(departure_message_in(c, body));
-  auto const audience = TRY(audience_of(c, message.departure));
+  auto const audience = TRY(audience_of(c, message));
   auto out = contract::DepartureMessagePreview();
   auto passengers = std::size_t{0};
   auto by_language = std::map<outbound::language, std::vector<addressed_booking const*>>{};
@@ -128,11 +142,14 @@ result<contract::DepartureMessagePreview> preview_departure_message(
     passengers += each.passengers.size();
     by_language[each.to.speaks].push_back(&each);
   }
-  out.can_send = c.mail != nullptr;
+  out.can_send = c.outbox != nullptr;
   out.bookings = audience.reachable.size();
   out.passengers = passengers;
   for (auto const& [spoken, bookings] : by_language) {
-    auto const content = message_email_for(c, *bookings.front(), message.text).content.value();
+    // The email, unless all who read this language get a text message.
+    auto const* const sample = *std::ranges::max_element(
+        bookings, {}, [](auto const* each) { return each->to.address.contains('@'); });
+    auto const content = message_email_for(c, *sample, message.text).content.value();
     // Only a block's text: the address of the button opens the booking.
     auto const text = [](outbound::email_block const& block) { return contract::text{block.text}; };
     out.emails.push_back({.language = language_code(spoken),
@@ -145,7 +162,7 @@ result<contract::DepartureMessagePreview> preview_departure_message(
         {.order_id = to_text(each.booking),
          .reference = to_text(reference_of(each.booking)),
          .passengers = each.passengers.size(),
-         .reason = each.to.address.empty() ? "no_email" : "unconfirmed_email"});
+         .reason = each.to.address.contains('@') ? "unconfirmed_email" : "no_email"});
   }
   return out;
 }
@@ -158,7 +175,7 @@ result<void> queue_message_emails(request_context const& c,
                                   std::vector<order_id>& queued) {
   auto emails = contract::list_of(
       bookings, [&](auto const& each) { return message_email_for(c, each, text); });
-  auto posted = outbound::post_together(*c.mail, std::move(emails));
+  auto posted = outbound::post_together(*c.outbox, std::move(emails));
   auto out = result<void>{};
   for (auto i = std::size_t{0}; i < posted.size(); ++i) {
     if (auto& outcome = posted[i]) {
@@ -179,8 +196,8 @@ result<contract::SentDepartureMessage> send_departure_message(
   auto progress = TRY(store.find(message, key));
   if (progress && progress->is_complete)
     return contract::SentDepartureMessage{progress->bookings.size()};
-  if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
-  auto bookings = TRY(audience_of(c, message.departure)).reachable;
+  if (c.outbox == nullptr) return refuse(refusal_code::email_not_configured);
+  auto bookings = TRY(audience_of(c, message)).reachable;
   if (bookings.empty()) return refuse(refusal_code::no_recipients);
   if (!progress) progress = TRY(store.add(message, key));
   std::erase_if(bookings,

@@ -34,9 +34,9 @@ async_result<check_in_response> scan_on_board(request_context const& c,
 }
 
 result<void> check_no_show(order_view const& order, ticket_id id) {
-  if ((order.refunded >> id.index & 1U) != 0) return refuse(refusal_code::already_refunded);
+  if (order.refunded.has(id.index)) return refuse(refusal_code::already_refunded);
   if (order.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
-  if ((order.checked_in >> id.index & 1U) != 0) return refuse(refusal_code::already_checked_in);
+  if (order.checked_in.has(id.index)) return refuse(refusal_code::already_checked_in);
   return {};
 }
 
@@ -50,7 +50,7 @@ result<void> check_no_newer_check_in(request_context const& c, ticket_id id, ins
     auto const order = find_indexed_order(db, id.order);
     if (!order) return;
     for (auto const& each : timeline_of(db, order->number, kEntriesMax)) {
-      if (each.kind == timeline_kind::checked_in && (each.tickets >> id.index & 1U) != 0) {
+      if (each.kind == timeline_kind::checked_in && each.tickets.has(id.index)) {
         latest = each.at;
       }
     }
@@ -72,7 +72,7 @@ result<void> apply_boarding_mark(request_context const& c,
     if (order.account == c.caller) return refuse(refusal_code::own_order);
     if (mark.seen_at) {
       // A command could only meet a check-in that is made meanwhile.
-      if ((order.checked_in >> id.index & 1U) == 0) return {};
+      if (!order.checked_in.has(id.index)) return {};
       TRY(check_no_newer_check_in(c, id, mark.seen_at->at));
     }
     TRY(submit_boarding_command(c, undo_check_in{id.order, id.index, c.caller}));
@@ -89,7 +89,7 @@ result<ticket_id> ticket_on_same_departure(request_context const& c, ticket_id m
   auto const order = TRY(load_staff_order(c, marked.order)).order;
   if (marked.index >= order.tickets.size())
     return refuse(refusal_code::unknown_ticket, "ticket_id");
-  if ((order.changed >> marked.index & 1U) == 0) return marked;
+  if (!order.changed.has(marked.index)) return marked;
   auto const departure = order.tickets[marked.index].departure;
   auto const id = TRY(await_result<ticket_id>(
       [&](auto done) { c.sales.find_moved_ticket(marked, departure, std::move(done)); }));
@@ -109,10 +109,10 @@ result<contract::MarkedTicket> mark_boarding(request_context const& c,
   auto const seen_at = body.seen_at ? std::optional{body.seen_at->at} : std::nullopt;
   auto const departure = order.tickets[id->index].departure;
   TRY(followed_departure(c, to_text(departure), seen_at));
-  auto const done = is_past ? result<void>{refuse((order.refunded >> id->index & 1U) != 0
-                                                      ? refusal_code::already_refunded
-                                                      : refusal_code::check_in_closed)}
-                            : apply_boarding_mark(c, order, *id, body);
+  auto const done =
+      is_past ? result<void>{refuse(order.refunded.has(id->index) ? refusal_code::already_refunded
+                                                                  : refusal_code::check_in_closed)}
+              : apply_boarding_mark(c, order, *id, body);
   if (!done && seen_at && body.action == "check_in" &&
       (done.error().code == refusal_code::already_refunded ||
        done.error().code == refusal_code::departure_cancelled)) {

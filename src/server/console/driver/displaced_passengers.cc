@@ -46,7 +46,7 @@ std::optional<contract::OnwardRide> onward_ride_json(request_context const& c, t
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       if (order.tickets[i].document != was.document) continue;
       gone.insert({order.order, static_cast<std::uint8_t>(i)});
-      if ((order.refunded >> i & 1U) != 0 || order.tickets[i].departure == was.departure) {
+      if (order.refunded.has(i) || order.tickets[i].departure == was.departure) {
         continue;
       }
       auto const& route = order.routes.at(i);
@@ -109,12 +109,12 @@ result<void> add_displaced_passengers(request_context const& c,
           has_ticket(replaced, {order.order, static_cast<std::uint8_t>(i)})) {
         continue;
       }
-      auto const is_live = (order.refunded >> i & 1U) == 0;
+      auto const is_live = !order.refunded.has(i);
       if (is_live && !order.routes.at(i).fee_free) continue;  // it is about to be settled
       // The first part of a split ride has the check-in.
       auto const is_checked_in = [&](std::size_t n) {
         return order.tickets[n].document == order.tickets[i].document &&
-               order.tickets[n].departure == id && (entry->checked_in >> n & 1U) != 0;
+               order.tickets[n].departure == id && entry->checked_in.has(n);
       };
       auto const who = c.accounts.find(order.tickets[i].passenger, order.booking);
       auto const& leg = order.routes.at(i).current();
@@ -124,7 +124,7 @@ result<void> add_displaced_passengers(request_context const& c,
                                .to = station_ref_json(leg.to.station),
                                .checked_in = std::ranges::any_of(
                                    std::views::iota(std::size_t{0}, i + 1), is_checked_in),
-                               .moved = (order.changed >> i & 1U) != 0,
+                               .moved = order.changed.has(i),
                                .kept = contract::only_if(is_live, true)});
       if (!is_live) {
         out.displaced.back().moved_to =

@@ -69,6 +69,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "staff_invitation";
     case letter_kind::agency_notice:
       return "agency_notice";
+    case letter_kind::sms_code:
+      return "sms_code";
     case letter_kind::monthly_invoice:
       return "monthly_invoice";
     case letter_kind::departure_message:
@@ -93,13 +95,13 @@ std::string_view email_kind_name(letter_kind kind) {
 
 result<contract::LettersPage> list_emails(request_context const& c,
                                           contract::ListLettersQuery const& query) {
-  auto out = contract::LettersPage{.sending = c.mail != nullptr, .waiting = 0, .letters = {}};
-  if (c.mail == nullptr) return out;
+  auto out = contract::LettersPage{.sending = c.outbox != nullptr, .waiting = 0, .letters = {}};
+  if (c.outbox == nullptr) return out;
   auto const is_waiting = query.status == "waiting";
   auto const ended = query.status == "sent" ? letter_state::sent : letter_state::failed;
   auto const limit = query.limit.as<std::size_t>();
-  auto const found = c.mail->list(is_waiting ? letter_state::waiting : ended,
-                                  query.cursor.value_or(kLastEmailId).as<std::uint64_t>(), limit);
+  auto const found = c.outbox->list(is_waiting ? letter_state::waiting : ended,
+                                    query.cursor.value_or(kLastEmailId).as<std::uint64_t>(), limit);
   for (auto const& each : found) {
     out.letters.push_back({.letter_id = std::to_string(each.id),
                            .kind = email_kind_name(each.kind),
@@ -113,7 +115,7 @@ result<contract::LettersPage> list_emails(request_context const& c,
                            .can_retry = each.can_retry,
                            .booking_reference = contract::unless_empty(each.booking)});
   }
-  out.waiting = c.mail->figures().waiting;
+  out.waiting = c.outbox->figures().waiting;
   if (found.size() == limit) out.next_cursor = found.back().id;
   return out;
 }
@@ -121,8 +123,9 @@ result<contract::LettersPage> list_emails(request_context const& c,
 template <auto Change>
 async_result<void> change_outgoing_email(request_context const& c) {
   auto const id = parse_integer<std::uint64_t>(c.path());
-  if (c.mail == nullptr || !id || *id > kLastEmailId) return refuse(refusal_code::unknown_message);
-  return async_result<void>::from([&](auto done) { (c.mail->*Change)(*id, std::move(done)); });
+  if (c.outbox == nullptr || !id || *id > kLastEmailId)
+    return refuse(refusal_code::unknown_message);
+  return async_result<void>::from([&](auto done) { (c.outbox->*Change)(*id, std::move(done)); });
 }
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include "server/console/endpoints.h"
 #include "server/console/staff_access.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/v1/contact_address.h"
 #include "server/v1/guest_access.h"
 
 // Corrections of a passenger's name and of a guest's email address.
@@ -58,7 +59,7 @@ result<void> correct_passenger_name(request_context const& c,
     // Earlier releases gave namesakes without documents one passenger id.
     if (order.tickets[i].document != ticket.document)
       return refuse(refusal_code::name_not_correctable);
-    made.tickets |= std::uint64_t{1} << i;
+    made.tickets.add(i);
   }
   auto const is_changed = TRY(c.accounts.corrections().correct(order.account, ticket.passenger,
                                                                order.booking(), body.name));
@@ -70,7 +71,7 @@ result<void> correct_passenger_name(request_context const& c,
 result<contract::CorrectedEmail> correct_order_email(request_context const& c,
                                                      contract::EmailCorrection const& body) {
   auto const account = TRY(others_order_in(c)).order.account;
-  auto const email = TRY(normal_email(body.email));
+  auto const email = TRY(v1::contact_address(c, body));
   auto& guests = c.accounts.checkouts();
   auto const before = c.accounts.accounts().profile_of(account);
   if (!before || !guests.is_guest(account)) return refuse(refusal_code::email_not_correctable);
@@ -84,12 +85,12 @@ result<contract::CorrectedEmail> correct_order_email(request_context const& c,
   }
   TRY(v1::replace_guest_email(c, {.account = account, .address = email, .is_by_staff = true}));
   for (auto const& each : orders) {
-    if (before->email != email && each.order == each.booking) {
+    if (before->address() != email && each.order == each.booking) {
       record_correction(c.records, each.order, {.staff = c.caller, .at = c.time.now()});
     }
   }
   TRY(v1::confirm_bookings_again(c, grant));
-  return contract::CorrectedEmail{.tickets_sent = c.mail != nullptr &&
+  return contract::CorrectedEmail{.tickets_sent = v1::can_reach(c, email) &&
                                                   std::ranges::count(orders, order_status::ticketed,
                                                                      &stored_order::status) > 0};
 }

@@ -149,12 +149,10 @@ class order_sheet {
             amount(order, money.charged)};
   }
 
-  sheets::row ticket_cells(stored_order const& order,
-                           std::size_t i,
-                           std::uint64_t checked_in) const {
+  sheets::row ticket_cells(stored_order const& order, std::size_t i, ticket_mask checked_in) const {
     auto const& ticket = order.tickets[i];
     auto const& leg = order.routes.at(i).current();
-    auto const is_in = [&](std::uint64_t tickets) { return (tickets >> i & 1U) != 0; };
+    auto const is_in = [&](ticket_mask tickets) { return tickets.has(i); };
     auto const gone = is_in(order.changed) ? order_status::changed : order_status::refunded;
     auto const& classes = c_.schedule.place_classes;
     auto const place_class = position(ticket.place_class);

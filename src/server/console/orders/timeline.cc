@@ -77,9 +77,8 @@ contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
   if (e.fee != minor_units{}) out.fee = contract::money(e.fee, order.money);
   if (e.method) out.method = name_of(*e.method);
   if (e.other) out.other_order.emplace() = {to_text(*e.other), to_text(reference_of(*e.other))};
-  for (auto left = e.tickets; left != 0; left &= left - 1) {
+  for (auto const index : ticket_indices(e.tickets)) {
     if (!out.ticket_ids) out.ticket_ids.emplace();
-    auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
     out.ticket_ids->emplace_back(to_text(ticket_id{.order = order.order, .index = index}));
   }
   if (e.cause != refund_cause::asked) {
@@ -112,18 +111,17 @@ result<contract::OrderTimeline> get_order_timeline(request_context const& c,
                                                   .staff = each.staff});
     }
     for (auto const& each : refused_check_ins_of(c.records, order.order)) {
-      entries.emplace_back(&order,
-                           timeline_entry{.at = each.seen_at,
-                                          .kind = timeline_kind::check_in_refused,
-                                          .staff = each.driver,
-                                          .tickets = std::uint64_t{1} << each.ticket.index});
+      entries.emplace_back(&order, timeline_entry{.at = each.seen_at,
+                                                  .kind = timeline_kind::check_in_refused,
+                                                  .staff = each.driver,
+                                                  .tickets = ticket_bit(each.ticket.index)});
     }
     auto const corrections = corrections_of(c.records, order.order);
     for (auto const& each : std::views::reverse(corrections)) {
       entries.emplace_back(
           &order, timeline_entry{.at = each.at,
-                                 .kind = each.tickets != 0 ? timeline_kind::name_corrected
-                                                           : timeline_kind::email_corrected,
+                                 .kind = each.tickets.any() ? timeline_kind::name_corrected
+                                                            : timeline_kind::email_corrected,
                                  .staff = each.staff,
                                  .tickets = each.tickets});
     }
@@ -195,11 +193,11 @@ result<void> send_confirmation(request_context const& c,
       std::ranges::count(booking->orders, order_status::ticketed, &stored_order::status) == 0) {
     return refuse(refusal_code::no_valid_tickets);
   }
-  if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
+  if (c.outbox == nullptr) return refuse(refusal_code::email_not_configured);
   auto const recipients = recipients_of(order.account, outbound::letter_kind::order_ticketed);
   if (recipients.empty()) return refuse(refusal_code::no_email_address);
   auto email = confirmation_email(c.accounts, c.orders, c.catalog, *booking, recipients.back());
-  return await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); });
+  return await_result<void>([&](auto done) { c.outbox->post(std::move(email), std::move(done)); });
 }
 
 }  // namespace

@@ -12,6 +12,8 @@
 #include "back_office/shop/terms_versions.h"
 #include "contract/schemas/Shop.h"
 #include "contract/shop.h"
+#include "platform/i18n/operator_translations.h"
+#include "platform/i18n/operator_wording.h"
 #include "platform/text/scan.h"
 #include "server/console/endpoints.h"
 #include "server/console/shop/shop_json.h"
@@ -110,13 +112,19 @@ boost::json::object web_manifest_json(std::string_view operator_name,
 }
 
 result<http::response> get_web_manifest(request_context const& c) {
-  auto const body = web_manifest_json(c.schedule.name, c.shop.current()->appearance);
+  auto const body = web_manifest_json(translated(c.schedule.name, default_language()),
+                                      c.shop.current()->appearance);
   return shop_response(c, "application/manifest+json", boost::json::serialize(body));
 }
 
-result<http::response> get_shop_page(request_context const& c) {
-  auto const page = shop_page_json(*c.shop.current(), c.path());
+result<http::response> get_shop_page(request_context const& c,
+                                     contract::GetShopPageQuery const& query) {
+  auto page = shop_page_json(*c.shop.current(), c.path());
   if (!page) return refuse(refusal_code::not_found);
+  if (auto const in = parse_language(query.lang.value_or(""))) {
+    page->translation = translation_of(source_text(page->text.zh, page->text.en), *in);
+    if (page->translation) return shop_response(c, "application/json", contract::to_json(*page));
+  }
   return tagged_answer(c.request, page->etag,
                        std::make_shared<std::string const>(contract::to_json(*page)));
 }

@@ -8,6 +8,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { emailOk, oneTimeCode } from './accountRules'
+import OwnPasswordField from './OwnPasswordField.vue'
 
 const { me } = defineProps<{ me: Me }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -40,13 +41,13 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
       <div class="min-w-0">
         <h2 class="text-xl font-semibold">{{ $t('account.email') }}</h2>
         <p class="break-all">{{ me.email }}</p>
-        <p class="text-sm" :class="me.email_confirmed ? 'text-rail' : 'text-warn'">
+        <p v-if="me.email" class="text-sm" :class="me.email_confirmed ? 'text-rail' : 'text-warn'">
           {{ me.email_confirmed ? $t('profile.confirmed') : $t('profile.notConfirmed') }}
         </p>
       </div>
       <div class="flex flex-wrap gap-3">
-        <UiButton v-if="!me.email_confirmed && !receipt" :pending="asking" @click="ask(false)">{{ $t('profile.confirm') }}</UiButton>
-        <UiButton v-if="!open" @click="open = true">{{ $t('profile.changeEmail') }}</UiButton>
+        <UiButton v-if="me.email && !me.email_confirmed && !receipt" :pending="asking" @click="ask(false)">{{ $t('profile.confirm') }}</UiButton>
+        <UiButton v-if="!open" @click="open = true">{{ $t(me.email ? 'profile.changeEmail' : 'sms.addEmail') }}</UiButton>
       </div>
     </div>
     <form v-if="open" class="space-y-4" novalidate @submit.prevent="ask(true)">
@@ -57,7 +58,7 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
         :error="tried && !emailOk(form.email) ? $t('account.emailInvalid') : undefined"
         autocomplete="email"
       />
-      <UiTextField v-model="form.password" type="password" :label="$t('account.password')" autocomplete="current-password" :maxlength="128" />
+      <OwnPasswordField v-model="form.password" :phone="me.sign_in_phone" />
       <UiButton type="submit" variant="primary" :pending="asking">{{ $t('profile.sendLetter') }}</UiButton>
     </form>
     <UiProblem :problem="askProblem" />

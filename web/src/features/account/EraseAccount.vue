@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { api } from '@/api/endpoints'
+import type { Me } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import { useAccessStore } from '@/stores/access'
@@ -11,6 +12,9 @@ import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import AccountHoldings from './AccountHoldings.vue'
+import OwnPasswordField from './OwnPasswordField.vue'
+
+defineProps<{ me?: Me }>()
 
 const access = useAccessStore()
 const session = useSessionStore()
@@ -45,8 +49,8 @@ const { run: erase, pending, problem } = useAsyncAction(async () => {
     <UiButton v-if="!sure" variant="danger" @click="begin">{{ $t('privacy.erase') }}</UiButton>
     <form v-else class="space-y-4" @submit.prevent="erase()">
       <AccountHoldings v-if="holdings" :holdings="holdings" />
-      <UiTextField v-model="form.username" :label="$t('account.username')" autocomplete="off" :maxlength="64" />
-      <UiTextField v-model="form.password" type="password" :label="$t('account.password')" autocomplete="current-password" :maxlength="128" />
+      <UiTextField v-model="form.username" :label="$t('account.username')" :hint="me?.sign_in_phone && me.username" autocomplete="off" :maxlength="64" />
+      <OwnPasswordField v-model="form.password" :phone="me?.sign_in_phone" />
       <UiProblem :problem="problem" />
       <div class="flex flex-wrap gap-3">
         <UiButton type="submit" variant="danger" :disabled="!form.username || !form.password" :pending="pending">

@@ -9,6 +9,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { oneTimeCode } from './accountRules'
+import OwnPasswordField from './OwnPasswordField.vue'
 
 const { me } = defineProps<{ me: Me }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -64,13 +65,13 @@ const { run: remove, pending, problem } = useAsyncAction(async () => {
       <CodePicture :svg="drawn.qr_svg" :label="$t('factor.picture')" class="mx-auto aspect-square w-52" />
       <p class="text-sm text-muted">{{ $t('factor.type') }} <code class="break-all text-ink" data-test="secret">{{ drawn.secret }}</code></p>
       <UiTextField v-model="form.code" :label="$t('factor.code')" autocomplete="one-time-code" :maxlength="16" />
-      <UiTextField v-model="form.password" type="password" :label="$t('account.password')" autocomplete="current-password" :maxlength="128" />
+      <OwnPasswordField v-model="form.password" :phone="me.sign_in_phone" />
       <UiProblem :problem="enrolProblem" />
       <UiButton type="submit" variant="primary" :pending="enrolling" :disabled="!form.code || !form.password">{{ $t('factor.turnOn') }}</UiButton>
     </form>
     <form v-if="removing" class="space-y-4" novalidate @submit.prevent="remove()">
       <UiTextField v-model="form.code" :label="$t('factor.code')" :hint="$t('factor.codeHint')" autocomplete="one-time-code" :maxlength="16" />
-      <UiTextField v-model="form.password" type="password" :label="$t('account.password')" autocomplete="current-password" :maxlength="128" />
+      <OwnPasswordField v-model="form.password" :phone="me.sign_in_phone" />
       <UiProblem :problem="problem" />
       <UiButton type="submit" variant="danger" :pending="pending" :disabled="!form.code || !form.password">{{ $t('factor.turnOff') }}</UiButton>
     </form>

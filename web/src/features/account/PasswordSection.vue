@@ -7,8 +7,9 @@ import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { passwordOk } from './accountRules'
+import OwnPasswordField from './OwnPasswordField.vue'
 
-defineProps<{ username: string }>()
+defineProps<{ username: string; phone?: string }>()
 
 const open = ref(false)
 const tried = ref(false)
@@ -34,7 +35,7 @@ const { run: change, pending, problem } = useAsyncAction(async () => {
     <UiNotice v-if="done && !open" tone="good">{{ $t('profile.passwordChanged') }}</UiNotice>
     <form v-if="open" class="space-y-4" novalidate @submit.prevent="change()">
       <input type="text" :value="username" autocomplete="username" hidden />
-      <UiTextField v-model="form.old" type="password" :label="$t('profile.oldPassword')" autocomplete="current-password" :maxlength="128" />
+      <OwnPasswordField v-model="form.old" :phone="phone" :label="$t('profile.oldPassword')" />
       <UiTextField
         v-model="form.next"
         type="password"

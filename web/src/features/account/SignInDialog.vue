@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import UiDialog from '@/ui/UiDialog.vue'
-import AccountForm from './AccountForm.vue'
+import CustomerSignIn from './CustomerSignIn.vue'
 
 defineEmits<{ done: []; close: [] }>()
 </script>
@@ -8,6 +8,6 @@ defineEmits<{ done: []; close: [] }>()
 <template>
   <UiDialog :heading="$t('account.signIn')" @close="$emit('close')">
     <p class="-mt-2 mb-4 text-muted">{{ $t('account.toContinue') }}</p>
-    <AccountForm autofocus @done="$emit('done')" />
+    <CustomerSignIn autofocus @done="$emit('done')" />
   </UiDialog>
 </template>

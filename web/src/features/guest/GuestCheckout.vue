@@ -4,11 +4,13 @@ import SignInDialog from '@/features/account/SignInDialog.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import { useGuestStore } from './guestStore'
 import { useBuyer } from './useBuyer'
+import { useContactField } from './useContactField'
 
 defineProps<{ hint?: string }>()
 
 const guest = useGuestStore()
 const { isGuest, prepare } = useBuyer()
+const field = useContactField()
 const signingIn = ref(false)
 
 guest.emailError = undefined
@@ -23,12 +25,10 @@ const beginEarly = (): void => void (guest.email.trim() && prepare().catch(() =>
     <h2 class="mb-1 text-xl sm:mb-3 font-semibold">{{ $t('guest.contact') }}</h2>
     <UiTextField
       v-model="guest.email"
-      type="email"
-      autocomplete="email"
+      v-bind="field"
       class="max-w-md"
-      :label="$t('guest.email')"
-      :hint="hint ?? $t('guest.emailHint')"
-      :error="guest.emailError && $t(`guest.${guest.emailError}`)"
+      :hint="field.type === 'email' ? hint ?? $t('guest.emailHint') : $t('sms.contactHint')"
+      :error="guest.emailError && $t(guest.emailError)"
       @focusout="beginEarly"
     />
     <p class="-mb-2 text-sm text-muted">

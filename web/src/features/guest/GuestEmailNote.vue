@@ -1,62 +1,64 @@
 <script setup lang="ts">
-// Where the emails about a guest's booking go. The browser that made the booking can correct the address.
+// Where the emails or text messages about a guest's booking go. The browser that made the booking can correct the address.
 import { computed, ref, watch } from 'vue'
 import type { Booking } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { isPhoneNumber } from '@/features/account/accountRules'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
-import { emailError } from './emailError'
 import { guestApi } from './guestApi'
 import { useGuestStore } from './guestStore'
+import { contactError, contactOf, contactRefusal, useContactField, type ContactError } from './useContactField'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
 const guest = useGuestStore()
 const email = computed(() => guest.emailOf(booking.booking_id))
+const isPhone = computed(() => isPhoneNumber(email.value ?? ''))
+const field = useContactField()
 // Staff may have corrected it.
-watch(() => booking.guest_email, (current) => current && email.value && current !== email.value && guest.setEmail(booking.booking_id, current), { immediate: true })
+watch(() => booking.guest_email ?? booking.guest_phone, (current) => current && email.value && current !== email.value && guest.setEmail(booking.booking_id, current), { immediate: true })
 const isPaid = computed(() => ticketedOrders(booking).length > 0)
 // Undefined while the dialog is closed.
 const typed = ref<string>()
-const error = ref<ReturnType<typeof emailError>>()
+const error = ref<ContactError>()
 
 const { run: save, pending, problem } = useAsyncAction(async (address: string) => {
-  error.value = emailError(address)
+  error.value = contactError(address)
   if (error.value) return
-  if (address !== email.value) await guestApi.correctEmail(address)
+  if (address !== email.value) await guestApi.correctAddress(contactOf(address))
   guest.setEmail(booking.booking_id, address)
   typed.value = undefined
 })
-watch(problem, (now) => now?.field === 'email' && (error.value = 'emailInvalid'))
+watch(problem, (now) => now && (error.value = contactRefusal(now)))
 watch(typed, () => (error.value = problem.value = undefined))
 </script>
 
 <template>
   <UiNotice v-if="isPaid || firstOrder(booking).status === 'RESERVED'" class="wrap-anywhere">
     <template v-if="email">
-      <p>{{ $t(isPaid ? 'guest.emailed' : 'guest.willEmail', { email }) }}</p>
-      <button type="button" class="-mb-2 min-h-11 font-medium text-rail underline underline-offset-4" @click="typed = email">{{ $t('guest.correct') }}</button>
+      <p v-if="isPhone">{{ $t(isPaid ? 'sms.texted' : 'sms.willText', { phone: email }) }}</p>
+      <p v-else>{{ $t(isPaid ? 'guest.emailed' : 'guest.willEmail', { email }) }}</p>
+      <button type="button" class="-mb-2 min-h-11 font-medium text-rail underline underline-offset-4" @click="typed = email">{{ $t(isPhone ? 'sms.correct' : 'guest.correct') }}</button>
     </template>
-    <template v-else>{{ $t('guest.guestOrder') }}</template>
+    <template v-else>{{ $t(booking.guest_phone ? 'sms.guestOrder' : 'guest.guestOrder') }}</template>
   </UiNotice>
-  <UiDialog v-if="typed !== undefined" :heading="$t('guest.correct')" @close="typed = undefined">
+  <UiDialog v-if="typed !== undefined" :heading="$t(isPhone ? 'sms.correct' : 'guest.correct')" @close="typed = undefined">
     <form novalidate class="space-y-4" @submit.prevent="save(typed.trim())">
       <UiTextField
         v-model="typed"
-        type="email"
-        autocomplete="email"
+        v-bind="field"
         autofocus
-        :label="$t('guest.email')"
-        :hint="$t(isPaid ? 'guest.correctHint' : 'guest.emailHint')"
-        :error="error && $t(`guest.${error}`)"
+        :hint="$t(isPaid ? 'guest.correctHint' : field.type === 'email' ? 'guest.emailHint' : 'sms.contactHint')"
+        :error="error && $t(error)"
       />
       <UiProblem v-if="!error" :problem="problem" />
       <div class="text-end">
-        <UiButton type="submit" variant="primary" :pending="pending">{{ $t('guest.correctSave') }}</UiButton>
+        <UiButton type="submit" variant="primary" :pending="pending">{{ $t(isPhoneNumber(typed) ? 'privacy.save' : 'guest.correctSave') }}</UiButton>
       </div>
     </form>
   </UiDialog>

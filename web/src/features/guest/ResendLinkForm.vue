@@ -1,28 +1,45 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { isPhoneNumber, oneTimeCode } from '@/features/account/accountRules'
+import SmsCodeField from '@/features/account/SmsCodeField.vue'
 import { normalNumber } from '@/features/passenger/passengerRules'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
-import { emailError } from './emailError'
 import { guestApi } from './guestApi'
+import { contactError, contactRefusal, useContactField } from './useContactField'
 
 const form = useTemplateRef('form')
-const reference = ref('')
+const router = useRouter()
+const field = useContactField()
+// The link of a text message may carry it.
+const reference = ref(String(useRoute().query['reference'] ?? ''))
+const code = ref('')
 const email = ref('')
 const submitted = ref(false)
 const sent = ref(false)
 
+const byPhone = computed(() => field.value.type === 'tel' || (field.value.type === 'text' && isPhoneNumber(email.value)))
+
 const { run, pending, problem } = useAsyncAction(async () => {
+  if (byPhone.value) {
+    const { token } = await guestApi.openByPhone({ reference: reference.value, phone: email.value, sms_code: oneTimeCode(code.value) })
+    return void (await router.push({ name: 'guest-link', hash: `#token=${token}` }))
+  }
   await guestApi.resendLink({ reference: reference.value, email: email.value })
   sent.value = true
 })
 
 // An imported booking's reference may have any form, so only the server can refuse one.
-const referenceError = computed(() => (!normalNumber(reference.value) || problem.value?.field === 'reference' ? 'referenceInvalid' : undefined))
-const addressError = computed(() => emailError(email.value) ?? (problem.value?.field === 'email' ? 'emailInvalid' : undefined))
+const referenceError = computed(() => {
+  if (problem.value?.code === 'unknown_order') return 'sms.noBooking'
+  return !normalNumber(reference.value) || problem.value?.field === 'reference' ? 'guest.referenceInvalid' : undefined
+})
+const lacksCode = computed(() => byPhone.value && !code.value.trim())
+const addressError = computed(() => contactError(email.value) ?? contactRefusal(problem.value))
 
 watch([reference, email], () => {
   problem.value = undefined
@@ -32,7 +49,7 @@ watch([reference, email], () => {
 async function submit(): Promise<void> {
   submitted.value = true
   sent.value = false
-  if (!referenceError.value && !addressError.value) await run()
+  if (!referenceError.value && !addressError.value && !lacksCode.value) await run()
   await nextTick()
   form.value?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
 }
@@ -41,19 +58,20 @@ async function submit(): Promise<void> {
 <template>
   <form ref="form" novalidate class="card space-y-4 p-5 sm:p-6" @submit.prevent="submit">
     <div>
-      <h2 class="text-xl font-semibold">{{ $t('guest.resend') }}</h2>
-      <p class="mt-1 text-sm text-muted">{{ $t('guest.resendIntro') }}</p>
+      <h2 class="text-xl font-semibold">{{ $t(field.type === 'email' ? 'guest.resend' : 'sms.find') }}</h2>
+      <p class="mt-1 text-sm text-muted">{{ $t(field.type === 'email' ? 'guest.resendIntro' : 'sms.findIntro') }}</p>
     </div>
     <UiTextField
       v-model="reference"
       autocomplete="off"
       :label="$t('guest.reference')"
-      :hint="$t('guest.referenceHint')"
-      :error="submitted && referenceError ? $t(`guest.${referenceError}`) : undefined"
+      :hint="$t(field.type === 'email' ? 'guest.referenceHint' : 'sms.referenceHint')"
+      :error="submitted && referenceError ? $t(referenceError) : undefined"
     />
-    <UiTextField v-model="email" type="email" autocomplete="email" :label="$t('guest.email')" :error="submitted && addressError ? $t(`guest.${addressError}`) : undefined" />
+    <UiTextField v-model="email" v-bind="field" :error="submitted && addressError ? $t(addressError) : undefined" />
+    <SmsCodeField v-if="byPhone" v-model="code" :phone="email" :error="submitted && lacksCode ? $t('sms.codeMissing') : undefined" />
     <UiProblem v-if="!referenceError && !addressError" :problem="problem" />
     <UiNotice v-if="sent" tone="good">{{ $t('guest.sent') }}</UiNotice>
-    <UiButton type="submit" variant="primary" :pending="pending">{{ $t('guest.send') }}</UiButton>
+    <UiButton type="submit" variant="primary" :pending="pending">{{ $t(byPhone ? 'sms.open' : 'guest.send') }}</UiButton>
   </form>
 </template>

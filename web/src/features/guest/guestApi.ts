@@ -4,6 +4,7 @@ import type { Schemas } from '@/api/types'
 export const guestApi = {
   begin: (guest: Schemas['NewGuest']) => post('/guest-sessions', { body: guest, anonymous: true }),
   orders: (token: string) => post('/guest-orders', { body: { token }, anonymous: true }),
-  correctEmail: (email: string) => put('/guest-email', { body: { email } }),
+  correctAddress: (body: Schemas['GuestEmail']) => put('/guest-email', { body }),
+  openByPhone: (body: Schemas['GuestPhoneProof']) => post('/guest-phone-links', { body, anonymous: true }),
   resendLink: (lost: Schemas['LostGuestLink']) => post('/guest-links', { body: lost, anonymous: true }),
 }

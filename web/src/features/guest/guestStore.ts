@@ -4,11 +4,12 @@ import { connectGuest } from '@/api/client'
 import { serverNow } from '@/api/clock'
 import { useSessionStore } from '@/stores/session'
 import { clearTabState, tabRef } from '@/stores/tabState'
+import type { ContactError } from './useContactField'
 
 export interface GuestAccess {
   token: string
   expiresAt: string
-  // Only with the token of a checkout, which can correct it.
+  // Only with the token of a checkout, which can correct it. It may be a phone number.
   email?: string
 }
 
@@ -39,7 +40,7 @@ export const useGuestStore = defineStore('guest', () => {
 
   // The email field of the booking page.
   const email = tabRef('checkout.email', () => checkout.value?.email ?? '')
-  const emailError = ref<'emailMissing' | 'emailInvalid'>()
+  const emailError = ref<ContactError>()
 
   function write(next: Stored): void {
     stored.value = next

@@ -4,9 +4,9 @@ import { ApiError } from '@/api/problem'
 import { language } from '@/i18n'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
-import { emailError } from './emailError'
 import { guestApi } from './guestApi'
 import { useGuestStore } from './guestStore'
+import { contactError, contactOf, contactRefusal } from './useContactField'
 
 type Readiness = 'ready' | 'sign-in' | 'invalid'
 
@@ -37,7 +37,7 @@ export function useBuyer(): Buyer {
     guest.checkout !== undefined && isTyped(guest.checkout.email) && Date.parse(guest.checkout.orderingEndsAt) - orderingMarginMs > serverNow()
 
   const owns = (orderId: string): boolean => (session.signedIn ? !guest.canOpen(orderId) : isTyped(guest.emailOf(orderId)))
-  const checkEmail = (): void => void (guest.emailError = emailError(guest.email))
+  const checkEmail = (): void => void (guest.emailError = contactError(guest.email))
 
   async function begin(): Promise<Readiness> {
     checkEmail()
@@ -45,7 +45,7 @@ export function useBuyer(): Buyer {
     if (hasCheckout()) return 'ready'
     const email = guest.email.trim()
     try {
-      const { token, expires_at, ordering_ends_at } = await guestApi.begin({ email, language: language.value })
+      const { token, expires_at, ordering_ends_at } = await guestApi.begin({ ...contactOf(email), language: language.value })
       guest.setCheckout({ email, token, expiresAt: expires_at, orderingEndsAt: ordering_ends_at })
       return 'ready'
     } catch (error) {
@@ -54,8 +54,8 @@ export function useBuyer(): Buyer {
         await settings.load()
         return 'sign-in'
       }
-      if (error.problem.field !== 'email') throw error
-      guest.emailError = 'emailInvalid'
+      guest.emailError = contactRefusal(error.problem)
+      if (!guest.emailError) throw error
       return 'invalid'
     }
   }

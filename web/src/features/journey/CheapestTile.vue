@@ -3,7 +3,8 @@ import type { CheapestClasses } from '@/api/types'
 import { clockTime, money } from '@/i18n/format'
 
 // What a journey with changes costs at the least; its classes can be changed when booking. It cannot be chosen if it is `refused` to the party.
-defineProps<{ cheapest: CheapestClasses | null | undefined; hasTotals?: boolean; refused?: boolean; opensAt?: string }>()
+// `tooFew`: every leg has seats, though not for the whole party.
+defineProps<{ cheapest: CheapestClasses | null | undefined; hasTotals?: boolean; refused?: boolean; tooFew?: boolean; opensAt?: string }>()
 defineEmits<{ choose: [] }>()
 </script>
 
@@ -23,6 +24,6 @@ defineEmits<{ choose: [] }>()
       <span v-if="hasTotals && !cheapest.total" class="text-muted">{{ $t('journey.perAdult') }}</span>
       <span v-if="opensAt" class="font-medium text-warn">{{ $t('journey.onSaleAt', { time: clockTime(opensAt) }) }}</span>
     </template>
-    <span v-else>{{ $t('journey.soldOut') }}</span>
+    <span v-else class="max-w-28 whitespace-normal">{{ $t(tooFew ? 'journey.tooFew' : 'journey.soldOut') }}</span>
   </button>
 </template>

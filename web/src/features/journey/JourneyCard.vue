@@ -12,7 +12,7 @@ import ClassTile from './ClassTile.vue'
 import { departsAt } from './journeyFilter'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
-import { isSold, type Party } from './legOffers'
+import { isSold, seatsLeft, type Party } from './legOffers'
 import LegState from './LegState.vue'
 import { hasRefusal, refusedClasses } from './partyTotals'
 import OperatedBy from './OperatedBy.vue'
@@ -67,8 +67,8 @@ const soldOutClasses = computed(() => {
         {{ $t(cancelled ? 'leg.cancelled' : 'journey.salesClosedText', { mode }) }}
       </p>
       <div v-else-if="journey.legs.length > 1" class="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-3">
-        <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" />
-        <CheapestTile :cheapest="journey.cheapest" :has-totals="party.hasTotals" :refused="hasRefusal(journey, party)" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
+        <JourneyLegs :journey="{ ...journey, legs }" :brief="!open" :passengers="party.passengers" />
+        <CheapestTile :cheapest="journey.cheapest" :has-totals="party.hasTotals" :refused="hasRefusal(journey, party)" :too-few="journey.legs.every((_, index) => seatsLeft(journey, index) > 0)" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
       </div>
       <div v-else class="flex flex-wrap gap-1 sm:gap-2">
         <ClassTile

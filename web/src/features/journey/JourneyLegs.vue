@@ -6,12 +6,13 @@ import { clockTime, dayShift, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import ChangeNote from './ChangeNote.vue'
 import { departsAt } from './journeyFilter'
-import { legOffers } from './legOffers'
+import { legOffers, seatsLeft } from './legOffers'
 import { serviceTitle } from './serviceTitle'
 import { staysOnBoard } from './throughService'
 
 // The legs of a journey with changes, one under the other, with the cheapest class of each. With `brief`, phones show only the changes.
-const { journey } = defineProps<{ journey: Journey; brief?: boolean }>()
+// With `passengers`, a leg that lacks seats for them says so.
+const { journey, passengers = 0 } = defineProps<{ journey: Journey; brief?: boolean; passengers?: number }>()
 
 const className = useClassName()
 function cheapest(index: number): ClassOffer | undefined {
@@ -39,6 +40,7 @@ const before = (index: number) => journey.legs[index - 1] as Leg
         <p v-for="offer in [cheapest(index)].filter((known) => known !== undefined)" :key="offer.class" class="text-sm text-muted">
           {{ className(offer) }} {{ offer.price && !journey.cheapest?.total ? money(offer.price) : '' }} · {{ $t('journey.left', { count: offer.available }) }}
         </p>
+        <p v-if="seatsLeft(journey, index) < passengers" class="font-medium text-warn">{{ $t(seatsLeft(journey, index) ? 'journey.tooFew' : 'journey.soldOut') }}</p>
       </div>
     </li>
   </ol>

@@ -16,6 +16,9 @@ export type Availability = 'seats' | 'standing' | 'waitlist' | 'too_few' | 'sold
 // The classes of one leg. A direct journey has them beside the leg, one with changes at each leg.
 export const legOffers = ({ legs, classes }: Journey, index: number): ClassOffer[] => legs[index]?.classes ?? classes
 
+// The most seats that one class of the leg has left.
+export const seatsLeft = (journey: Journey, index: number): number => Math.max(0, ...legOffers(journey, index).map(({ price, available }) => (price ? available : 0)))
+
 export const isSold = ({ status, sales_closed }: Leg) => status !== 'cancelled' && !sales_closed
 
 export function availabilityOf({ available, standing = 0, price }: ClassOffer, { passengers, mayStand, mayWait }: Party): Availability {

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import type { Order, Payment, PaymentMethod } from '@/api/types'
 import { useGuestStore } from '@/features/guest/guestStore'
 import OpenInBrowser from '@/features/payment/OpenInBrowser.vue'
 import PaymentMethods from '@/features/payment/PaymentMethods.vue'
-import { needsOtherBrowser, useProviderPayment } from '@/features/payment/useProviderPayment'
+import { isWeChatOnPhone, needsOtherBrowser, useProviderPayment } from '@/features/payment/useProviderPayment'
+import WeChatPayment from '@/features/payment/WeChatPayment.vue'
 import { productText as pt } from '@/features/product/productText'
 import VoucherPayment from '@/features/voucher/VoucherPayment.vue'
 import { money } from '@/i18n/format'
@@ -36,20 +37,25 @@ const methods = computed<PaymentMethod[]>(() => {
   if (!due.value.amount) return ['balance']
   return settings.settings?.payment_methods.filter((each) => each !== 'balance' || !guest.canOpen(order.order_id)) ?? []
 })
+const hasSheet = computed(() => settings.settings?.wechat_jsapi === true && methods.value.includes('wechat_pay') && isWeChatOnPhone())
+const weChat = useTemplateRef('weChat')
 const wanted = ref<PaymentMethod>()
 const method = computed({
-  get: () => wanted.value ?? methods.value[0],
+  get: () => wanted.value ?? (hasSheet.value ? 'wechat_pay' : methods.value[0]),
   set: (chosen) => (wanted.value = chosen),
 })
 const charged = computed(() => {
   const minimum = (method.value && settings.settings?.payment_minimums?.[method.value]) ?? 0
   return { ...due.value, amount: Math.max(due.value.amount, minimum) }
 })
-const paying = computed(() => pay.pending.value || begin.pending.value)
+const usesSheet = computed(() => hasSheet.value && method.value === 'wechat_pay')
+const isBlocked = computed(() => method.value !== undefined && needsOtherBrowser(method.value) && !usesSheet.value)
+const paying = computed((): boolean => pay.pending.value || begin.pending.value || weChat.value?.pending === true)
 
 async function payNow(): Promise<void> {
   if (!method.value) return
   if (method.value === 'sandbox' || method.value === 'balance') return void pay.run(method.value)
+  if (usesSheet.value) return weChat.value?.pay()
   const begun = await begin.run(method.value)
   if (begun) emit('begun', begun)
 }
@@ -71,13 +77,14 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <div class="flex flex-wrap items-center justify-between gap-4">
       <HoldCountdown v-if="order.hold_expires_at" :until="order.hold_expires_at" :label="due.amount ? 'order.timeLeft' : 'order.timeLeftToConfirm'" @over="emit('stale')" />
       <div class="flex flex-wrap gap-3 max-sm:w-full">
-        <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="!method || needsOtherBrowser(method)" @click="payNow()">
+        <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="!method || isBlocked" @click="payNow()">
           {{ due.amount ? $t('order.pay', { amount: money(charged) }) : $t('order.getTickets') }}
         </UiButton>
         <UiButton class="max-sm:grow" :disabled="paying" @click="asking = true">{{ $t(`${subject}.cancel`) }}</UiButton>
       </div>
     </div>
-    <OpenInBrowser v-if="method && needsOtherBrowser(method)" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
+    <WeChatPayment v-if="hasSheet" ref="weChat" :order-id="order.order_id" :amount="charged.amount" :shown="usesSheet" :guest-link="guest.linkTo(order.order_id)" @begun="emit('begun', $event)" @stale="emit('stale')" />
+    <OpenInBrowser v-if="method && isBlocked" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
     <UiProblem :problem="pay.problem.value ?? begin.problem.value" class="mt-4" />
     <UiProblem v-if="!method" :problem="settings.problem" :retry="settings.load" class="mt-4" />
     <p v-if="order.replaces" class="mt-3">{{ order.replaces.extras_only ? pt('extras.pending') : $t('change.pending') }}</p>

@@ -7,9 +7,10 @@ import { openPayment } from './openPayment'
 // A phone cannot scan its own screen: there the buyer goes to the provider's page or application.
 export const device = () => (matchMedia('(pointer: coarse) and (max-width: 48rem)').matches ? 'phone' : 'computer')
 
+export const isWeChatOnPhone = () => /MicroMessenger/i.test(navigator.userAgent) && device() === 'phone'
+
 // WeChat's built-in browser refuses WeChat Pay's H5 cashier and blocks Alipay's. QR codes on a computer still work.
-export const needsOtherBrowser = (method: PaymentMethod) =>
-  (method === 'wechat_pay' || method === 'alipay') && /MicroMessenger/i.test(navigator.userAgent) && device() === 'phone'
+export const needsOtherBrowser = (method: PaymentMethod) => (method === 'wechat_pay' || method === 'alipay') && isWeChatOnPhone()
 
 // Opens a payment with a provider. Where that has a page of its own, the buyer leaves for it and comes back later.
 export function useProviderPayment(orderId: () => string, goTo = (url: string) => location.assign(url)) {

@@ -3,7 +3,8 @@ import { money, type Amount } from '@/i18n/format'
 
 // `no_direct`: the search left out journeys with changes, so the day may still have a service.
 // `unavailable`: seats may be left, but not for the party's extras or pass.
-export type FareOfDay = Omit<LowestFare, 'status'> & { status: LowestFare['status'] | 'no_direct' | 'unavailable' }
+// `not_enough`: seats may be left, but not one for each of the party.
+export type FareOfDay = Omit<LowestFare, 'status'> & { status: LowestFare['status'] | 'no_direct' | 'unavailable' | 'not_enough' }
 export type Fares = ReadonlyMap<string, FareOfDay> // by date
 
 export interface DayRange {

@@ -36,10 +36,10 @@ function readWhen(query: LocationQuery, prefix: string): When | undefined {
   return mode ? { date, mode, time: text(query[prefix + mode]) } : wholeDay(date)
 }
 
-// Addresses of earlier releases have `passengers` for `adults`.
+// Addresses of earlier releases have `passengers` for `adults`. Ages from the website's search box come as they were typed.
 function readParty(query: LocationQuery): SearchParty {
   const count = (name: string): number => Math.trunc(Number(text(query[name]))) || 0
-  const childAges = text(query['children']).split(',').filter((age) => /^\d+$/.test(age)).map((age) => Math.min(Number(age), oldestChild))
+  const childAges = text(query['children']).split(/[\s,，、]+/).filter((age) => /^\d+$/.test(age)).map((age) => Math.min(Number(age), oldestChild))
   const codes = (name: string): string[] | undefined => (text(query[name]) ? text(query[name]).split(',').filter(Boolean) : undefined)
   return { adults: 'adults' in query ? count('adults') : count('passengers') || 1, childAges, infants: count('infants'), others: codes('types'), extras: codes('extras') }
 }

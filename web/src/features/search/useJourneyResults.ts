@@ -4,6 +4,7 @@ import type { Problem } from '@/api/problem'
 import type { Alert, Journey, JourneyQuery } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { departsAt, journeyKey } from '@/features/journey/journeyFilter'
+import { isSold, legOffers } from '@/features/journey/legOffers'
 
 export interface JourneyResults {
   journeys: Journey[]
@@ -26,12 +27,18 @@ const recentMs = 5 * 60_000
 let recent: Loaded[] = []
 const findRecent = (key: string): Loaded | undefined => recent.find((each) => each.key === key && Date.now() - each.at < recentMs)
 
+const hasFares = (journey: Journey): boolean => journey.legs.every((_, index) => legOffers(journey, index).some(({ price }) => price))
+
+// The best journeys are shown even if they are full. Those may hide slower ones with seats, which take a second search.
 // The server lists at most 50 journeys with changes. The cheapest must be among ours, as the date strip shows its price.
 async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promise<Omit<JourneyResults, 'alerts'>> {
   if (!query.changes) return { journeys: [], more: false }
-  const { journeys, more = false } = await api.planned(query, signal)
-  const cheapest = more ? (await api.planned({ ...query, sort: 'price' }, signal)).journeys : []
-  const unique = new Map([...journeys, ...cheapest].map((journey) => [journeyKey(journey), journey]))
+  const best = await api.planned(query, false, signal)
+  const bookable = best.journeys.every(({ cheapest, legs }) => cheapest && legs.every(isSold)) ? best : await api.planned(query, true, signal)
+  const more = Boolean(best.more || bookable.more)
+  const cheapest = more ? (await api.planned({ ...query, sort: 'price' }, true, signal)).journeys : []
+  const offered = best.journeys.filter((journey) => journey.legs.every(isSold) && hasFares(journey))
+  const unique = new Map([...offered, ...bookable.journeys, ...cheapest].map((journey) => [journeyKey(journey), journey]))
   return { journeys: [...unique.values()].filter(({ legs }) => legs.length > 1), more }
 }
 

@@ -5,7 +5,8 @@ import { api } from '@/api/endpoints'
 import { useLowestFares } from './useLowestFares'
 
 it.each([
-  ['adult,adult', 'sold_out'],
+  ['adult,child:0:lap', 'sold_out'],
+  ['adult,adult', 'not_enough'],
   ['adult.bicycle', 'unavailable'],
   ['adult~terms', 'unavailable'],
 ])('calls a day without a fare for %s %s', async (party, status) => {

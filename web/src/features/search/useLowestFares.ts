@@ -8,10 +8,13 @@ import type { DayRange, FareOfDay, Fares } from './fares'
 const daysMax = 42
 const daysMaxWithChanges = 7
 
-function shownStatus({ status }: FareOfDay, { changes, party = '' }: JourneyQuery): FareOfDay['status'] {
+function shownStatus({ status }: FareOfDay, { changes, party = '', passengers = 1 }: JourneyQuery): FareOfDay['status'] {
   if (status === 'no_service' && !changes) return 'no_direct'
+  if (status !== 'sold_out') return status
   // A party's text has a dot before each extra, and a tilde before a pass or promo code.
-  return status === 'sold_out' && /[.~]/.test(party) ? 'unavailable' : status
+  if (/[.~]/.test(party)) return 'unavailable'
+  const seats = party ? party.split(',').filter((member) => !member.includes(':lap')).length : Number(passengers)
+  return seats > 1 ? 'not_enough' : status
 }
 
 // The lowest fare of each day in `range`. They are a hint: when they cannot be loaded, the days show no price.

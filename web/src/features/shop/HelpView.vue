@@ -4,7 +4,7 @@ import { languageTag } from '@/i18n/languages'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { languageOf, pathOf } from './pages'
+import { pathOf, readableText } from './pages'
 import { useShopStore } from './store'
 
 const store = useShopStore()
@@ -21,7 +21,7 @@ const chevron = 'after:size-2 after:shrink-0 after:rotate-45 after:border-e-2 af
     </template>
     <ul v-else-if="store.helpPages.length" class="card divide-y divide-line overflow-hidden">
       <li v-for="{ slug, title } in store.helpPages" :key="slug">
-        <RouterLink :to="pathOf(slug)" :lang="languageTag(languageOf(title))" class="wrap-anywhere" :class="[row, chevron]">{{ title[languageOf(title)] }}</RouterLink>
+        <RouterLink :to="pathOf(slug)" :lang="languageTag(readableText(title).language)" class="wrap-anywhere" :class="[row, chevron]">{{ readableText(title).text }}</RouterLink>
       </li>
     </ul>
     <UiEmpty v-else :heading="$t('help.empty')" />

@@ -1,5 +1,6 @@
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/types'
+import type { Language } from '@/i18n/languages'
 
 export type Shop = Schemas['Shop']
 export type ShopImage = Schemas['ShopImage']
@@ -9,6 +10,6 @@ export type ShopText = Schemas['ShopText']
 
 export const shopApi = {
   get: (signal?: AbortSignal) => get('/shop', { signal }),
-  page: (slug: string, signal?: AbortSignal) => get('/shop/pages/{name}', { path: { name: slug }, signal }),
+  page: (slug: string, signal?: AbortSignal, lang?: Language) => get('/shop/pages/{name}', { path: { name: slug }, query: { lang }, signal }),
   terms: (number: number, signal?: AbortSignal) => get('/shop/terms/{number}', { path: { number }, signal }),
 }

@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { defineStore } from 'pinia'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { i18n } from '@/i18n'
+import { translated } from '@/i18n/translations'
 import { shopApi, type Shop } from './api'
 import { isLegal, legalSlugs } from './pages'
 
@@ -34,7 +35,7 @@ export const useShopStore = defineStore('shop', () => {
     writeStored(shop.value)
   })
 
-  const name = computed(() => shop.value?.name || i18n.global.t('app.name'))
+  const name = computed(() => translated(shop.value?.name) || i18n.global.t('app.name'))
   const helpPages = computed(() => shop.value?.pages.filter(({ slug }) => !isLegal(slug)) ?? [])
   const legalPages = computed(() => legalSlugs.filter((slug) => shop.value?.pages.some((page) => page.slug === slug)))
 

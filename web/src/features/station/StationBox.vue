@@ -3,6 +3,7 @@ import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import type { Station } from '@/api/types'
 import { language } from '@/i18n'
 import { placeName } from '@/i18n/placeName'
+import { translationOf } from '@/i18n/translations'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import NamesakeHint from './NamesakeHint.vue'
@@ -29,9 +30,11 @@ const outdated = computed(() => typed.value && answered.value !== text.value)
 const nothing = computed(() => typed.value && answered.value === text.value && !options.value.length && !problem.value)
 const unconfirmed = computed(() => typed.value && !open.value && doubt.value !== undefined)
 
-const otherName = (place: Station) => (placeName(place) !== place.name ? place.name : place.name_en !== place.name && place.name_en)
+// A name that the operator has given in this language needs no second one.
+const otherName = (place: Station) =>
+  !translationOf(place.name_en || place.name) && (placeName(place) !== place.name ? place.name : language.value === 'zh' && place.name_en !== place.name && place.name_en)
 
-watch([station, language], ([next]) => {
+watch([station, language, () => placeName(station.value)], ([next]) => {
   if (!next && typed.value) return
   text.value = placeName(next)
   typed.value = false

@@ -89,7 +89,7 @@ export default {
     empty: 'No errors since the server started',
     notice: 'One kind of provider error has occurred since the server started. | {count} kinds of provider errors have occurred since the server started.',
     show: 'Show errors',
-    services: { mail: 'Mail server', sign_on: 'Single sign-on', gtfs_realtime: 'GTFS Realtime', timetable_feed: 'Timetable feed' },
+    services: { mail: 'Mail server', sms: 'SMS provider', sign_on: 'Single sign-on', gtfs_realtime: 'GTFS Realtime', timetable_feed: 'Timetable feed' },
     advice: {
       unavailable: 'The provider did not answer. If this continues, check the network and its status page.',
       credentials: 'Check the ids, keys and secrets in the settings, and their expiry.',

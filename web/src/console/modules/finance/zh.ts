@@ -87,7 +87,7 @@ export default {
     empty: '本次启动以来没有错误',
     notice: '本次启动以来有 {count} 类服务商错误。',
     show: '查看错误',
-    services: { mail: '邮件服务器', sign_on: '单点登录', gtfs_realtime: 'GTFS 实时数据', timetable_feed: '时刻表数据源' },
+    services: { mail: '邮件服务器', sms: '短信服务', sign_on: '单点登录', gtfs_realtime: 'GTFS 实时数据', timetable_feed: '时刻表数据源' },
     advice: {
       unavailable: '服务商没有响应。如持续出现，请检查网络和服务商的运行状态。',
       credentials: '请检查配置中的商户号、密钥及其有效期。',

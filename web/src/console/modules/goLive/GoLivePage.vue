@@ -49,9 +49,9 @@ async function goTo(step: Step): Promise<void> {
 function show(next: Connections): void {
   connections.data = next
   // Not loaded again, because a follower would answer with the old settings for a few seconds.
-  const hasMail = next.sections.some(({ name, active }) => name === 'mail' && active)
+  const isActive = (section: Section['name']): boolean => next.sections.some(({ name, active }) => name === section && active)
   const replaced = next.sections.some(({ copy }) => stopReason(copy))
-  store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: hasMail, replaced }
+  store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: isActive('mail'), sends_sms: isActive('sms'), replaced }
 }
 
 watch(missing, (steps) => {

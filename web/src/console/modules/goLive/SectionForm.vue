@@ -13,6 +13,7 @@ import type { Connections, Section } from './api'
 import { isUnusedField, stopReason } from './offsite'
 import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
+import { isOtherProvidersField } from './sms'
 
 type Action = 'test' | 'save'
 type Values = Record<string, string | undefined>
@@ -41,7 +42,8 @@ const attempted = ref<Action>()
 const succeeded = ref(false)
 
 const isEditable = computed(() => !section.overridden_by && !section.warnings.some((each) => each === 'provider_connected' || each === 'site_required'))
-const usedFields = computed(() => section.fields.filter(({ name }) => section.name !== 'offsite' || !isUnusedField(name, values.value)))
+const isUnused = (name: string): boolean => (section.name === 'sms' ? isOtherProvidersField(name, values.value['provider']) : section.name === 'offsite' && isUnusedField(name, values.value))
+const usedFields = computed(() => section.fields.filter(({ name }) => !isUnused(name)))
 const mainFields = computed(() => usedFields.value.filter((each) => !each.advanced && (section.stored || each.name !== 'only_refunds')))
 const advancedFields = computed(() => usedFields.value.filter((each) => each.advanced))
 const emptyFields = computed(() => section.fields.filter(({ name, required, secret, is_set }) => required && !(secret && is_set) && !values.value[name]?.trim()).map(({ name }) => name))
@@ -65,6 +67,7 @@ function errorAt(name: string): string | undefined {
   if (attempted.value && emptyFields.value.includes(name)) return t('c.ui.required')
   if (problem.value?.field !== name) return undefined
   if (problem.value.code === 'secret_required') return t('c.goLive.enterAgain')
+  if (section.name === 'sms' && name !== 'address') return t(name === 'send_to' ? 'c.goLive.invalid.sms_send_to' : 'c.goLive.checkField')
   const key = `c.goLive.invalid.${section.fields.some((each) => each.name === name && each.type === 'url') ? 'url' : name}`
   return t(te(key) ? key : 'c.goLive.checkField')
 }
@@ -118,6 +121,7 @@ watch(() => JSON.stringify(section.fields), () => (values.value = storedValues()
           <SectionField v-else v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
         </template>
         <FormField v-if="section.name === 'mail'" v-model="sendTo" type="email" :label="t('c.goLive.sendTo')" :error="errorAt('send_to')" />
+        <FormField v-if="section.name === 'sms'" v-model="sendTo" type="tel" :label="t('c.goLive.sendSmsTo')" :error="errorAt('send_to')" />
       </div>
       <details v-if="advancedFields.length" ref="advanced">
         <summary class="w-fit cursor-pointer py-1 font-medium">{{ t('c.goLive.advanced') }}</summary>

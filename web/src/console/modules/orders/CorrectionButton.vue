@@ -6,7 +6,7 @@ import { toast } from '../../composables/toast'
 import FormDialog from '../../ui/FormDialog.vue'
 import FormField from '../../ui/FormField.vue'
 
-const { save } = defineProps<{ what: 'name' | 'email'; current?: string; save: (value: string) => Promise<string> }>()
+const { save } = defineProps<{ what: 'name' | 'email' | 'contact'; current?: string; save: (value: string) => Promise<string> }>()
 
 const isOpen = ref(false)
 const value = ref('')

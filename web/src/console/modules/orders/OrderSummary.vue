@@ -2,9 +2,11 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking } from '@/api/types'
+import { contactOf } from '@/features/guest/useContactField'
 import { productText as pt } from '@/features/product/productText'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
+import { useSettingsStore } from '@/stores/settings'
 import { useFormat } from '../../composables/useFormat'
 import DetailList from '../../ui/DetailList.vue'
 import PageSection from '../../ui/PageSection.vue'
@@ -18,6 +20,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const { t } = useI18n()
 const access = useAccessStore()
+const store = useSettingsStore()
 const format = useFormat()
 const first = computed(() => booking.orders[0]!)
 const unpaid = computed(() => unpaidOrder(booking))
@@ -38,7 +41,7 @@ const items = computed(() => [
 ])
 
 async function correctEmail(email: string): Promise<string> {
-  const { tickets_sent } = await ordersApi.correctEmail(booking.booking_id, email)
+  const { tickets_sent } = await ordersApi.correctEmail(booking.booking_id, contactOf(email))
   emit('changed')
   return t(tickets_sent ? 'c.orders.correct.email.sent' : 'c.orders.correct.email.done')
 }
@@ -49,7 +52,7 @@ async function correctEmail(email: string): Promise<string> {
     <DetailList :items="items">
       <template v-if="timeline" #customer>
         <CustomerLink :customer="timeline.customer" />
-        <CorrectionButton v-if="timeline.customer?.kind === 'guest' && access.may('correctOrderEmail')" what="email" :save="correctEmail" />
+        <CorrectionButton v-if="timeline.customer?.kind === 'guest' && access.may('correctOrderEmail')" :what="store.settings?.sends_sms ? 'contact' : 'email'" :save="correctEmail" />
       </template>
       <template #id><span class="font-mono text-sm">{{ booking.booking_id }}</span></template>
     </DetailList>

@@ -111,6 +111,11 @@ export default {
       label: 'Full name',
       done: 'Name corrected. Print or resend the tickets',
     },
+    contact: {
+      action: 'Correct email or number',
+      text: 'The new address or number gets a link that can change or refund the tickets, so check that you are speaking to the buyer. Links sent earlier stop working.',
+      label: 'New email address or mobile number',
+    },
     email: {
       action: 'Correct email',
       text: 'The new address gets the tickets and a link that can change or refund them, so check that you are speaking to the buyer. Links sent to the old address stop working.',
@@ -119,7 +124,7 @@ export default {
       done: 'Address corrected. No tickets were sent',
     },
   },
-  resend: { action: 'Resend confirmation', text: 'The confirmation goes to the customer’s email address, with the valid tickets attached as a PDF.', send: 'Send', done: 'The confirmation is queued' },
+  resend: { action: 'Resend confirmation', text: 'The confirmation goes to the customer’s email address, with the valid tickets attached as a PDF. A customer with only a mobile number gets a link by SMS.', send: 'Send', done: 'The confirmation is queued' },
   cancelChange: {
     action: 'Cancel unpaid change',
     heading: 'Cancel the unpaid change?',

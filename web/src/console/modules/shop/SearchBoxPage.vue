@@ -36,7 +36,7 @@ const box = useResource(async (signal) => {
   const site = connections?.checklist.some(({ name, done }) => name === 'site' && done) ? connections.site : location.origin
   const labels = {
     from: text('search.from'), to: text('search.to'), date: text('search.when.outward.date'), returnDate: text('search.when.inbound.date'),
-    adults: text('party.adults'), submit: text('search.submit'),
+    adults: text('party.adults'), children: text('party.ages'), submit: text('search.submit'),
   }
   return { site, html: searchBoxHtml({ site, labels, stations: stations.map((each) => placeNameIn(each, locale)).sort(), adultsMax: store.passengersMax }) }
 }, { watch: () => [language.value, store.passengersMax].join() })

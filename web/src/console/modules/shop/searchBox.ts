@@ -3,10 +3,13 @@
 export interface SearchBox {
   // The address of the shop.
   site: string
-  labels: Record<'from' | 'to' | 'date' | 'returnDate' | 'adults' | 'submit', string>
+  labels: Record<'from' | 'to' | 'date' | 'returnDate' | 'adults' | 'children' | 'submit', string>
   stations: readonly string[]
   adultsMax: number
 }
+
+// Ages up to 17, separated as the shop reads them.
+const agesPattern = '\\s*((1[0-7]|\\d)([\\s,，、]+|$))*'
 
 const escaped = (text: string): string => text.replace(/[&<>"']|[^ -~]/gu, (character) => `&#${character.codePointAt(0)};`)
 
@@ -20,6 +23,7 @@ export function searchBoxHtml({ site, labels, stations, adultsMax }: SearchBox):
     field(labels.date, 'name="date" type="date"'),
     field(labels.returnDate, 'name="return_date" type="date"'),
     field(labels.adults, `name="adults" type="number" min="1" max="${adultsMax}" value="1"`),
+    field(labels.children, `name="children" autocomplete="off" pattern="${escaped(agesPattern)}" title="${escaped(labels.children)}"`),
     `  <button type="submit">${escaped(labels.submit)}</button>`,
     '  <datalist id="chepiao-stops">',
     ...stations.map((name) => `    <option value="${escaped(name)}"></option>`),

@@ -22,6 +22,7 @@ import { findTexts, type PassengerText } from './findTexts'
 import LanguageChoice from './LanguageChoice.vue'
 import { allLanguages, languageOptions, offeredLanguages } from './offeredLanguages'
 import RewordDialog from './RewordDialog.vue'
+import TranslationList from './TranslationList.vue'
 
 const pageSize = 25
 const { t } = useI18n()
@@ -58,6 +59,7 @@ async function reset(code: Language, { key, original }: PassengerText): Promise<
 <template>
   <ConsolePage :description="t('c.wording.description')">
     <PageSection v-if="access.may('setLanguages')" :heading="t('c.wording.languages')"><LanguageChoice /></PageSection>
+    <PageSection v-if="access.may('listTranslations')" :heading="t('c.wording.translations.title')"><TranslationList /></PageSection>
     <PageSection :heading="t('c.wording.texts')">
       <FilterBar class="mb-3">
         <UiSelect v-model="language" :label="t('c.wording.language')" :options="languageOptions(allLanguages)" />

@@ -1,0 +1,92 @@
+// The operator connects SMS. A guest and an account then do without an email address.
+import { SmsProviders } from '../../../test/sms/providers.mjs'
+import { startGtfsServer } from './gtfs-server.mjs'
+import { seeTicket, startPayment } from './guest.steps.mjs'
+import { chooseTrain, searchFor } from './search.steps.mjs'
+import { dateIn } from './trips.steps.mjs'
+
+export const variants = ['en-phone', 'zh-desktop']
+
+const [tester, newPhone, guestPhone, memberPhone] = ['+447400123401', '+447400123402', '+447400123403', '+447400123404']
+
+export async function startServer() {
+  const server = await startGtfsServer({ 101: { HAR: '09:00', MOO: '09:20', CLI: '09:40' } })
+  const sms = await new SmsProviders().start()
+  return { ...server, sms, stop: () => server.stop().finally(() => sms.stop()) }
+}
+
+export default async function ({ open, step, t, server }) {
+  const { sms } = server
+  const owner = await open({ username: 'owner', application: 'console' })
+  const guest = await open()
+  const codeIn = ({ text }) => /\d{6}/.exec(text)[0]
+
+  await step('the operator connects Twilio and sends a test message', async () => {
+    await owner.api('PATCH', '/admin/catalog/settings', { values: { 'identity-documents': 'optional', 'guest-checkout': 'on' } })
+    await owner.goto('/go-live')
+    const section = owner.page.locator('[data-section=sms]')
+    await section.getByRole('button').first().click()
+    await section.getByText(t('c.goLive.advanced')).click()
+    const { provider, ...values } = sms.settings('twilio')
+    await owner.field(t('c.goLive.sections.sms.provider.label'), section).selectOption(provider)
+    for (const [name, value] of Object.entries({ ...values, countries: 'GB' })) await owner.field(t(`c.goLive.sections.sms.${name}.label`), section).fill(value)
+    await owner.field(t('c.goLive.sendSmsTo')).fill(tester)
+    await owner.button(t('c.ui.save'), section).click()
+    await section.getByText(t('c.goLive.saved')).waitFor()
+    await sms.message(tester, 1)
+    await owner.inspect('connected')
+  })
+
+  await step('a guest books with a number', async () => {
+    const { page, field, button, inspect } = guest
+    await searchFor(guest, { from: 'Harbour', to: 'Cliff End', date: await dateIn(guest.api, 3) })
+    await chooseTrain(guest)
+    await field(t('passenger.name')).fill('Alex Smith')
+    await field(t('sms.contact')).fill('+49 151 23456789')
+    await button(t('booking.hold')).click()
+    await page.getByText(t('sms.phoneNotReachable')).waitFor()
+    await inspect('booking')
+    await field(t('sms.contact')).fill(guestPhone)
+    await field(t('sms.contact')).blur()
+    await page.getByText(t('booking.total'), { exact: true }).waitFor()
+    await button(t('booking.hold')).click()
+    await page.getByText(t('sms.willText', { phone: guestPhone })).waitFor()
+    await startPayment(guest, 'sandbox')
+    await page.getByText(t('sms.texted', { phone: guestPhone })).waitFor()
+    await inspect('tickets')
+  })
+
+  await step('and opens the booking elsewhere with a code', async () => {
+    const reference = /\((\w{8})\)|（(\w{8})）/.exec((await sms.message(guestPhone, 1)).text).slice(1).join('')
+    const other = await open()
+    await other.goto(`/find-booking?reference=${reference}`)
+    await other.field(t('sms.contact')).fill(guestPhone)
+    await other.button(t('sms.send')).click()
+    await other.field(t('sms.code')).fill(codeIn(await sms.message(guestPhone, 2)))
+    await other.inspect('find')
+    await other.button(t('sms.open')).click()
+    await seeTicket(other, 'Alex Smith')
+  })
+
+  await step('the guest corrects the number, which gets the confirmation', async () => {
+    await guest.button(t('sms.correct')).click()
+    await guest.field(t('sms.contact')).fill(newPhone)
+    await guest.button(t('privacy.save')).click()
+    await guest.page.getByText(t('sms.texted', { phone: newPhone })).waitFor()
+    await sms.message(newPhone, 1)
+  })
+
+  await step('a new customer signs in with a code', async () => {
+    const { page, field, button, goto, inspect } = await open()
+    await goto('/sign-in?next=/account')
+    await button(t('sms.usePhone')).click()
+    await field(t('sms.phone')).fill(memberPhone)
+    await button(t('sms.send')).click()
+    await field(t('sms.code')).fill(codeIn(await sms.message(memberPhone, 1)))
+    await inspect('sign-in')
+    await page.locator('form').getByRole('button', { name: t('account.signIn'), exact: true }).click()
+    await button(t('sms.change')).click()
+    await field(t('sms.codeTo', { phone: memberPhone })).waitFor()
+    await inspect('account')
+  })
+}
