@@ -48,6 +48,7 @@ areas:
   - watch
   - orders
   - bookings
+  - passenger_changes
   - documents
   - booking_documents
   - personal_data

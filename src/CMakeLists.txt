@@ -307,8 +307,8 @@ chepiao_library(server/wiring
   PUBLIC agency/service back_office/counter back_office/reports back_office/shop
     planning/catalog_drafts retail/order_notices server/compat12306 server/settings server/storage
     server/connections server/health server/telemetry server/v1
-  PRIVATE back_office/dashboard back_office/order_index back_office/order_notes
-    back_office/voucher_register server/agency
+  PRIVATE back_office/dashboard back_office/departure_board back_office/order_index
+    back_office/order_notes back_office/voucher_register server/agency
     server/accounting server/console server/jobs server/ops server/resellers
   EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(server/listeners

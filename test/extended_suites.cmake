@@ -61,6 +61,7 @@ set(extended_suites
   "console/departures               drill/departures walk"
   "console/empty                    drill/first-run"
   "console/gate                     console/driver server/api"
+  "console/boarding-pass            console/driver drill/parties"
   "console/gate-pass                console/driver drill/products"
   "console/live                     drill/go-live"
   "console/moving-in                drill/moving-in"

@@ -20,7 +20,8 @@ operations:
     summary: Check in a ticket
     description: "Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's
       last arrival. Such a ticket is not refunded or changed any more. A pass's barcode checks in its holder's reservation: the one on
-      `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`."
+      `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`. A boarding pass
+      checks in the ticket of its booking that `ticket_id` names, and is refused as `choose_passengers` without it."
     permission: {zh: 检票, en: Check tickets in, roles: [gate]}
     queuePriority: order_read
     parameters: [IdempotencyKey]
@@ -29,7 +30,26 @@ operations:
       200: {description: They may board., schema: BoardingTicket}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
+  findParty:
+    route: POST /api/v1/party-scans
+    summary: List the tickets that a boarding pass stands for
+    description: "Its booking's valid tickets on `departure_id`, or else on the departure that leaves nearest to now. It checks nobody in.
+      Refusals: `ticket_invalid`, `already_refunded`, `other_departure`."
+    permission: {zh: 查看乘车凭证的乘客, en: Look up a boarding pass, roles: [gate]}
+    pool: readers
+    body: PartyScan
+    responses:
+      200: {description: In the order of the booking., schema: Boarding}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
 schemas:
+  PartyScan:
+    type: object
+    required: [barcode]
+    properties:
+      barcode: {type: string, minLength: 1, maxLength: 1024, x-max-bytes: 1024}
+      departure_id: {type: string, maxLength: 64, x-max-bytes: 64, description: As in a check-in.}
+
   CheckIn:
     type: object
     required: [barcode]
@@ -46,13 +66,14 @@ schemas:
         maxLength: 64
         x-max-bytes: 64
       seen_at: {type: string, format: date-time, description: "When the gate saw the ticket, if it could not tell at once."}
-      ticket_id: {type: string, maxLength: 64, x-max-bytes: 64, description: "Only with a pass: the reservation that the gate admitted offline."}
+      ticket_id: {type: string, maxLength: 64, x-max-bytes: 64, description: "With a boarding pass, who boards. With a pass, the reservation that the gate admitted offline."}
 
   BoardingTicket:
     type: object
     required: [ticket_id, passenger_type, departure_id, service, class, name, name_en, place, coach, seat, checked_in]
     properties:
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
+      booking_id: {type: string, description: The boarding pass of this booking stands for it too.}
       moved_from:
         type: array
         items: {type: string}

@@ -22,9 +22,34 @@ operations:
         required: false
         description: "How the barcode is written, see docs/reference/barcode-format.md."
         schema: {type: string, enum: [CP1, U2], default: CP1}
+      - {name: passenger, in: query, required: false, description: "A ticket's id: only the tickets of its passenger.", schema: {type: string, x-max-bytes: 64}}
     responses:
       200:
         description: A4, in order of travel, each ticket with its barcode.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
+  getBoardingPass:
+    route: GET /api/v1/bookings/{reference}/boarding-pass.svg
+    summary: Get the one barcode that boards a booking's tickets, as an Aztec code
+    description: Refused with `unknown_ticket` unless the booking has `boarding_pass`.
+    permission: {zh: 查看乘车凭证条码, en: View a boarding pass's barcode, roles: [customer]}
+    parameters: [BookingReference]
+    responses:
+      200:
+        description: "It has only the booking's id, and stays the same through changes; see docs/reference/barcode-format.md."
+        content: {image/svg+xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getBoardingPassesPdf:
+    route: GET /api/v1/bookings/{reference}/boarding-passes.pdf
+    summary: Download a booking's boarding passes as a PDF
+    description: Refused like the barcode.
+    permission: {zh: 下载乘车凭证, en: Print boarding passes, roles: [customer]}
+    parameters: [BookingReference, *lang]
+    responses:
+      200:
+        description: A4, one page for each journey.
         content: {application/pdf: {schema: {type: string, format: binary}}}
     errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
 

@@ -375,6 +375,7 @@ schemas:
     required: [barcode]
     properties:
       barcode: {type: string, maxLength: 1024, x-max-bytes: 1024}
+      ticket_id: {type: string, maxLength: 64, x-max-bytes: 64, description: "With a boarding pass, who boards."}
 
   BoardingMark:
     type: object

@@ -291,6 +291,7 @@ schemas:
             waitlist_joined,
             watch_stopped,
             watch_disrupted,
+            departure_reminder,
             monthly_invoice,
             sms_code,
             schedule_changed,

@@ -942,6 +942,7 @@ schemas:
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
       country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it.", examples: [CN]}
+      names_later: {type: boolean, description: "Buyers can change names after the purchase, so a group may book with provisional ones."}
       sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
       replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}

@@ -535,6 +535,7 @@ schemas:
             dispute_lost,
             reversal_cancelled,
             confirmation_resent,
+            infant_added,
             name_corrected,
             email_corrected,
             message_sent,

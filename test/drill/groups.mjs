@@ -1,41 +1,14 @@
 // A full coach on a return with a change: one order of 196 tickets, through refunds, a change, a cancellation and restarts.
-import { randomUUID } from 'node:crypto'
-import { join } from 'node:path'
-import { Client, day } from './client.mjs'
-import { CoachDemo } from './coach-demo.mjs'
-import { Operator } from './operator.mjs'
+import { CoachCompany } from './coach-company.mjs'
 import { newFolder, removeFolder } from './server.mjs'
 
 export const title = 'groups: a full coach books a return with a change in one order'
 
 const seats = 49
 
-class Company extends Operator {
-  async must(method, path, body, token = this.token) {
-    const response = await this.client.call(method, `/api/v1/${path}`, { token, body, key: randomUUID() })
-    if (response.status >= 300) throw new Error(`${method} ${path}: ${response.status} ${response.text}`)
-    return response.body
-  }
-
-  async start() {
-    this.client?.close()
-    await this.server.start()
-    this.client = new Client(this.server.port)
-    this.token ??= (await this.must('POST', 'sessions', { username: 'staff', password: 'demo-password' }, null)).token
-  }
-
-  async connection(from, to, days) {
-    const { journeys } = await this.get(`journeys?from=${from}&to=${to}&changes=1&date=${day(days)}`)
-    return journeys.find(({ legs }) => legs.length === 2).legs
-      .map((leg) => ({ departure_id: leg.departure_id, from: leg.from.code, to: leg.to.code, class: 'seat', product: 'flex' }))
-  }
-}
-
 export async function drill(check) {
   const folder = newFolder('groups')
-  const demo = new Company(check, folder, 'unused')
-  demo.server = new CoachDemo(join(folder, 'data'))
-  await demo.start()
+  const demo = await CoachCompany.open(check, folder)
   const { token } = await demo.must('POST', 'guest-sessions', { email: 'choir@example.org', language: 'en' }, null)
   const legs = [...await demo.connection('NUE', 'VIE', 9), ...await demo.connection('VIE', 'NUE', 12)]
   const passengers = Array.from({ length: seats }, (_, i) => ({ name: `Singer ${String.fromCharCode(65 + i / 26, 65 + (i % 26))}` }))

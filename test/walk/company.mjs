@@ -184,6 +184,7 @@ export function writeFeed(folder, { rate, shifts, keys = 'usual', routes = 'usua
     // A hold ends between the times to which the clock moves, so that no deadline passes in the middle of a step.
     'selling.toml': [
       'identity-documents = "optional"', 'guest-checkout = "on"', 'vouchers = "on"', 'children = "alone"', 'hold-seconds = 750',
+      'boarding-passes = "on"', 'name-changes = "buyer"', 'reminder-hours = 3',
       `presale-days = ${presaleDays}`, 'passengers-per-order = 8', 'unpaid-orders-per-account = 1000', 'open-orders-per-account = 100000',
       `change-minutes = ${connectionMinutes}`, `connection-minutes = ${connectionMinutes}`, `fee-free-delay-minutes = ${feeFreeDelayMinutes}`,
     ],

@@ -23,7 +23,7 @@ const features = [
 const recordedOperations = [
   'refund', 'change', 'seat', 'extras', 'reroute', 'waive', 'adjust', 'returnFee', 'voidSale', 'kioskVoids', 'correctTender', 'reverse', 'delay', 'cancel', 'shorten',
   'import', 'editTimes', 'editRate', 'shift', 'addDeparture', 'restart', 'board', 'passRide', 'commute', 'claim',
-  'drive', 'breakdown',
+  'drive', 'breakdown', 'boardParty', 'rename', 'addInfant',
 ]
 const names = [...features.map(([name]) => name), ...recordedOperations]
 const pairOf = (a, b) => [a, b].sort().join(' + ')

@@ -52,6 +52,16 @@ const stock = {
       })
     },
   },
+  'a boarding pass boards only valid tickets, and each once': {
+    needs: 'partyScan',
+    check({ partyScan: { before, scans } }) {
+      const boarded = scans.flatMap((scan) => scan.boarded ?? [])
+      return first(boarded, (id, i) => {
+        const ticket = before.find((each) => each.id === id)
+        return (ticket?.status !== 'TICKETED' && `${id} is ${ticket?.status}`) || ((ticket.checkedIn || boarded.indexOf(id) < i) && `${id} boards twice`)
+      })
+    },
+  },
   'extras stay within their capacity': {
     eachBooking: (event, { tally }) => first(newlyHeld(event), (ticket) => first(ticket.extras, (code) =>
       tally.freeExtras(ticket, code) < 0 && `more than ${extras[code].capacity} of ${code} on ${rideText(ticket)}`)),
@@ -135,6 +145,23 @@ const wordHolds = {
     check: ({ request, refusal }, world) => !isExplained(world, request, refusal) && refusal.message,
   },
   'what was offered is accepted': { needs: 'brokenOffer', check: ({ brokenOffer }) => brokenOffer.message },
+  'a boarding pass lists and boards everybody with a ticket': {
+    needs: 'partyScan',
+    check({ booking, partyScan: { before, listed, scans } }, { tally }) {
+      const valid = before.filter(({ status }) => status === 'TICKETED')
+      const canBoard = (ticket) => tally.isOnSale(ticket) && !ticket.isUnseated && !booking.unpaidOrder && scans.some(({ id }) => id === ticket.id)
+      return (valid.some(tally.isOnSale) && differs('listed', [...listed].sort(), valid.map(({ id }) => id).sort()))
+        || first(valid.filter(canBoard), ({ id }) => !booking.live.find((each) => each.id === id).checkedIn && `${id} is refused: ${scans.find((scan) => scan.id === id).code}`)
+    },
+  },
+  'a name changes on all its tickets, when that is offered and nobody has travelled under it': {
+    needs: 'renamed',
+    check({ booking, renamed: { own, name, isOffered, isDone } }, { tally }) {
+      const named = booking.view.orders.flatMap(({ tickets }) => tickets).filter(({ status, passenger }) => status === 'TICKETED' && passenger.name === name)
+      const hasTravelled = own.some((ticket) => ticket.checkedIn || ticket.pass || (tally.hasLeft(ticket) && tally.carries(ticket)))
+      return differs('changed', isDone, isOffered) || (isDone && (differs('tickets', named.map(({ ticket_id }) => ticket_id), own.map(({ id }) => id)) || (hasTravelled && 'it was used')))
+    },
+  },
   'an order costs its quote': {
     needs: 'offer',
     check: ({ offer, booking }) => offer.total !== undefined && differs('total', booking.view.orders[0].total.amount, offer.total),
@@ -174,6 +201,15 @@ const noTrap = {
   'another seat costs only the seat fee': {
     needs: 'settlement',
     check: ({ step, cost, received }) => step.op === 'seat' && above('cost', cost, received.length * extras.seat.amount),
+  },
+  'an infant is added for nothing, and everybody keeps their seat': {
+    needs: 'infant',
+    check({ booking, infant: { who, rides } }, { touched }) {
+      const before = touched.get(booking)
+      const places = (tickets) => tickets.filter((ticket) => ticket.status === 'TICKETED' && ticket.who !== who).map((ticket) => `${describe(ticket)} ${ticket.seat} ${ticket.price}`).sort()
+      return differs('cost', booking.net - before.net, 0) || differs('tickets', places(booking.tickets), places(before.tickets))
+        || differs('rides', booking.live.filter((ticket) => ticket.who === who && ticket.lap).map(rideText), rides)
+    },
   },
   'each ticket pays the fee of its own terms': {
     needs: 'settlement',

@@ -17,6 +17,7 @@ const isOfPastDay = ({ tally }, { kind, rides, given }) => (kind === 'extras' ? 
 const isBeyondPresale = someRide((tally, ride) => ride.day >= tally.today + presaleDays)
 const isAfterSale = (_, { given }) => Boolean(given)
 const mayNotConnect = (world, request) => isAfterSale(world, request) || isOutOfOrder(world, request)
+const exceedsCoach = someRide((tally, ride, { via, party }) => via === 'waitlist' && party.filter((person) => !person.lap).length > tally.seatsOf(ride).length)
 const leavesLapChild = (_, { booking }) => booking?.tickets.some((ticket) => ticket.lap)
 
 /** A passenger's extras come along on every new leg. */
@@ -43,7 +44,7 @@ const reasons = {
   past_date: isOfPastDay,
   // An import may have given its service another key since.
   unknown_departure: isOfPastDay,
-  too_many_passengers: someRide((tally, ride, { via, party }) => via === 'waitlist' && party.filter((person) => !person.lap).length > tally.seatsOf(ride).length),
+  too_many_passengers: (world, request) => (request.addsInfant ? new Set(request.booking.live.map(({ who }) => who)).size >= 8 : exceedsCoach(world, request)),
   not_served: (world, request) => isNotRun(world, request) || (request.via === 'watch' && request.rides.some(world.tally.hasLeft)),
   not_assigned: someRide((tally, ride) => tally.hasLeft(ride) || ride.day >= tally.today + 7),
   not_on_sale: isBeyondPresale,

@@ -197,7 +197,7 @@ export class World {
       // A breakdown divides a ticket at a stop, and each part has its share of the price.
       const whole = isMoved && !known.has(ticket.id) && order.legs.length > 1 ? old.find((each) => each.who === ticket.who && isPartOf(ticket, each)) : undefined
       const original = known.get(ticket.id) ?? whole ?? old.find(isOriginal)
-      const isReissued = known.has(ticket.id) || isMoved || ticket.replaces.length === order.tickets.length
+      const isReissued = known.has(ticket.id) || isMoved || order.replaces?.extras_only || ticket.replaces.length === order.tickets.length
       ticket.rate = (isReissued ? original?.rate : undefined) ?? rateOf(order.waits_for ? booking.edition : this.tally.edition, ticket)
       ticket.shift = known.get(ticket.id)?.shift ?? shiftOf(this.tally.edition, ticket)
       ticket.isContinuation = known.get(ticket.id)?.isContinuation ?? (Boolean(whole) && shown.leg > 1)

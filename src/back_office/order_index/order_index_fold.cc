@@ -104,7 +104,11 @@ class order_indexer final : public reporting_fold {
       row.extras_only = e.replaces->keeps_places;
     }
     set_tickets(row, e.tickets);
-    log(row, {.kind = row.extras_only ? timeline_kind::extras_requested : timeline_kind::held,
+    auto const kind = !row.extras_only ? timeline_kind::held
+                      : e.tickets.size() > row.replaced_tickets.count()
+                          ? timeline_kind::infant_added
+                          : timeline_kind::extras_requested;
+    log(row, {.kind = kind,
               .amount = row.total,
               .other = row.replaces,
               .accepted_terms = e.accepted_terms});
@@ -226,16 +230,20 @@ class order_indexer final : public reporting_fold {
     if (row == nullptr || !row->replaces) {
       return;
     }
+    auto const adds_infant =
+        row->extras_only && row->live_tickets.count() > row->replaced_tickets.count();
+    auto const kind = adds_infant        ? timeline_kind::infant_added
+                      : row->extras_only ? timeline_kind::extras_changed
+                                         : timeline_kind::changed;
     for (auto const& part : ticket_set_of({*row->replaces, row->replaced_tickets}, e.others)) {
-      remove_tickets(part.order, {.kind = row->extras_only ? timeline_kind::extras_changed
-                                                           : timeline_kind::changed,
+      remove_tickets(part.order, {.kind = kind,
                                   .staff = cashier_,
                                   .other = e.order,
                                   .tickets = part.tickets,
                                   .cause = e.cause});
     }
-    log(*row, {.kind = row->extras_only ? timeline_kind::extras_completed
-                                        : timeline_kind::change_completed,
+    log(*row, {.kind = kind == timeline_kind::extras_changed ? timeline_kind::extras_completed
+                                                             : timeline_kind::change_completed,
                .amount = e.returned,
                .fee = row->change_fee,
                .staff = cashier_,

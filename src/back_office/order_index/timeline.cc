@@ -52,7 +52,8 @@ std::string_view name_of(timeline_kind kind) {
                                                            "name_corrected",
                                                            "email_corrected",
                                                            "message_sent",
-                                                           "check_in_refused"});
+                                                           "check_in_refused",
+                                                           "infant_added"});
   return enum_entry(kNames, kind);
 }
 

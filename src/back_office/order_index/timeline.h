@@ -56,6 +56,7 @@ enum class timeline_kind : std::uint8_t {
   email_corrected,
   message_sent,
   check_in_refused,
+  infant_added,  // from the journal; the old order has it too
 };
 
 // One thing that happened to an order. Members that do not apply have their default.

@@ -349,6 +349,11 @@ constexpr auto kLargeCorrectionColumn = R"sql(
 ALTER TABLE order_corrections ADD COLUMN more_tickets TEXT NOT NULL DEFAULT '';
 )sql";
 
+// One row: the latest time of departure for which reminders have been sent.
+constexpr auto kReminderTable = R"sql(
+CREATE TABLE reminded_until (id INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -376,9 +381,10 @@ store_definition back_office_store() {
                      {14, kTermsAndPastLoadTables},
                      {15, kAccountingTables},
                      {16, kTranslationTable},
-                     {17, kLargeCorrectionColumn}},
+                     {17, kLargeCorrectionColumn},
+                     {18, kReminderTable}},
       .additive_migrations =
-          {{3, 17}, {9, 17}, {11, 17}, {12, 17}, {13, 17}, {14, 17}, {15, 17}, {16, 17}},
+          {{3, 18}, {9, 18}, {11, 18}, {12, 18}, {13, 18}, {14, 18}, {15, 18}, {16, 18}, {17, 18}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -408,6 +414,7 @@ store_definition back_office_store() {
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
+          {"one row", {"reminded_until"}},
           {"at most 10,000 rows for each language", {"translations"}},
           {"those of single days are deleted after a year", {"driver_assignments"}},
           {"those of past days are deleted at the next assignment", {"former_drivers"}},

@@ -444,8 +444,9 @@ class sales_sums final : public reporting_fold {
     auto const change = std::exchange(order.replaces, std::nullopt);
     auto amounts = change ? day_amounts{.change_fees = count(change->fee + change->difference_fee)}
                           : day_amounts{.orders = 1};
-    for (auto& ticket : order.tickets) {
-      amounts.sold_tickets = change ? 0 : 1;
+    for (auto at = std::size_t{0}; auto& ticket : order.tickets) {
+      auto const is_added_infant = change && change->keeps_places && at++ >= change->tickets.size();
+      amounts.sold_tickets = !change || is_added_infant ? 1 : 0;
       amounts.replacement_tickets = changes_tickets(change) ? 1 : 0;
       (change ? amounts.change_difference : amounts.gross) = count(ticket.price);
       book(order, ticket, std::exchange(amounts, {}));

@@ -56,8 +56,9 @@ enum class letter_kind : std::uint8_t {
   watch_disrupted,        // journey, why: a watch job has no usable train for now
   monthly_invoice,        // to a billing account, with its PDF and XML
   sms_code,               // code, minutes; only ever to a phone
+  departure_reminder,     // a journey begins soon
 };
-constexpr auto kLastLetterKind = letter_kind::sms_code;
+constexpr auto kLastLetterKind = letter_kind::departure_reminder;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

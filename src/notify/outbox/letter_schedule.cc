@@ -37,6 +37,7 @@ instant worth_until(letter const& about, instant now) {
   if (is_of_watch_job(about.kind)) {
     return std::max(about.deadline, instant{now + kSeatsLast});
   }
+  if (about.kind == letter_kind::departure_reminder) return about.deadline;
   if (is_of_the_day(about.kind)) {
     return now + kDayNewsLasts;
   }

@@ -180,9 +180,10 @@ letter_template in_chinese(letter_kind kind) {
 [在代理控制台中查看]({link})
 
 如需退订，请在代理控制台的“通知”页面修改接收设置。)"};
-    case letter_kind::departure_message:  // always has its own content
-    case letter_kind::compensation_due:   // likewise
-    case letter_kind::monthly_invoice:    // likewise
+    case letter_kind::departure_message:   // always has its own content
+    case letter_kind::compensation_due:    // likewise
+    case letter_kind::monthly_invoice:     // likewise
+    case letter_kind::departure_reminder:  // likewise
     case letter_kind::order_link:
       return {"您的订单链接：{journey}", R"(您好！
 
@@ -384,9 +385,10 @@ The link works once, for {days} days. Do not forward it. If you did not expect t
 [Open the agency console]({link})
 
 To stop these emails, change your preferences on the console's Notifications page.)"};
-    case letter_kind::departure_message:  // always has its own content
-    case letter_kind::compensation_due:   // likewise
-    case letter_kind::monthly_invoice:    // likewise
+    case letter_kind::departure_message:   // always has its own content
+    case letter_kind::compensation_due:    // likewise
+    case letter_kind::monthly_invoice:     // likewise
+    case letter_kind::departure_reminder:  // likewise
     case letter_kind::order_link:
       return {"Your booking link: {journey}", R"(Hello,
 

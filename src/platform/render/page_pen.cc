@@ -137,12 +137,20 @@ void page_pen::barcode(double x, double y, double side, aztec_code const& code) 
   page_ += "f Q\n";
 }
 
+void page_pen::link(double x, double y, text_room area, std::string_view url) {
+  links_ += fmt::format(
+      "<</Type/Annot/Subtype/Link/Border[0 0 0]/Rect[{:.2f} {:.2f} {:.2f} {:.2f}]"
+      "/A<</S/URI/URI<{:02x}>>>>>",
+      x, height_ - y - area.height, x + area.width, height_ - y, fmt::join(url, ""));
+}
+
 void page_pen::next_page() {
   auto const content = file_.add_compressed(
       "", fmt::format("1 0 0 -1 0 {:.2f} cm\n{}", height_, std::exchange(page_, {})));
   auto const page = file_.add(fmt::format(
-      "<</Type/Page/Parent {} 0 R/MediaBox[0 0 {:.2f} {:.2f}]/Resources {} 0 R/Contents {} 0 R>>",
-      page_tree_, width_, height_, resources_, content));
+      "<</Type/Page/Parent {} 0 R/MediaBox[0 0 {:.2f} {:.2f}]/Resources {} 0 R/Contents {} 0 R{}>>",
+      page_tree_, width_, height_, resources_, content,
+      links_.empty() ? "" : "/Annots[" + std::exchange(links_, {}) + "]"));
   page_references_ += fmt::format("{} 0 R ", page);
   ++page_count_;
 }

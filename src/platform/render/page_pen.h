@@ -59,6 +59,8 @@ class page_pen {
   double image(double x, double y, cairo_surface_t*, text_room);
   void frame(double x, double y, double width, double height);
   void line(double x, double y, double width);
+  // Makes the area a link. `url` is ASCII.
+  void link(double x, double y, text_room, std::string_view url);
   void square(double x, double y, double side);  // black
   // As squares, which print sharply at any size.
   void barcode(double x, double y, double side, aztec_code const&);
@@ -78,7 +80,8 @@ class page_pen {
   std::map<cairo_surface_t*, std::size_t> images_;  // their objects
   std::string page_references_;
   std::size_t page_count_ = 0;
-  std::string page_;  // its operators so far
+  std::string page_;   // its operators so far
+  std::string links_;  // and its annotations
   double width_ = kPageWidth;
   double height_ = kPageHeight;
 };

@@ -9,8 +9,7 @@ namespace chepiao {
 namespace {
 
 constexpr auto kTextBytesMax = std::size_t{63};
-constexpr auto kPassMark = std::uint8_t{255};  // where a ticket has its index
-constexpr auto kPassBytes = std::size_t{17};
+constexpr auto kOrderBarcodeBytes = std::size_t{17};
 
 void put_short(byte_writer& out, std::string_view text) {
   auto const kept = utf8_prefix(text, kTextBytesMax);
@@ -68,16 +67,16 @@ ticket_claims claims_in(std::span<std::byte const> bytes) {
   return out;
 }
 
-std::vector<std::byte> pass_bytes(order_id pass) {
+std::vector<std::byte> order_bytes(order_barcode kind, order_id id) {
   auto out = byte_writer{};
-  out.put(pass.high);
-  out.put(pass.low);
-  out.put(kPassMark);
+  out.put(id.high);
+  out.put(id.low);
+  out.put(kind);
   return out.take();
 }
 
-std::optional<order_id> pass_in(std::span<std::byte const> bytes) {
-  if (bytes.size() != kPassBytes || bytes.back() != std::byte{kPassMark}) {
+std::optional<order_id> order_in(order_barcode kind, std::span<std::byte const> bytes) {
+  if (bytes.size() != kOrderBarcodeBytes || bytes.back() != static_cast<std::byte>(kind)) {
     return std::nullopt;
   }
   auto in = byte_reader{bytes};

@@ -32,8 +32,11 @@ struct ticket_claims {
 std::vector<std::byte> to_bytes(ticket_claims const&);
 ticket_claims claims_in(std::span<std::byte const>);
 
-// The barcode of a pass has only its id. pass_in() gives nothing for a ticket's content.
-std::vector<std::byte> pass_bytes(order_id pass);
-std::optional<order_id> pass_in(std::span<std::byte const>);
+// The barcodes that have only an order's id, by the byte that stands in place of a ticket's index.
+enum class order_barcode : std::uint8_t { boarding_pass = 254, pass = 255 };
+
+// order_in() gives nothing for any other content.
+std::vector<std::byte> order_bytes(order_barcode, order_id);
+std::optional<order_id> order_in(order_barcode, std::span<std::byte const>);
 
 }  // namespace chepiao

@@ -71,6 +71,7 @@ class ticket_layout {
     y = add(kFirstColumn, y, fmt::format("{}", fmt::join(t.details, " · ")),
             {.size = 10, .bold = true}, {kNoteRoom.width, 46});
     y = add(kFirstColumn, y, t.map_url, kLabelStyle, kNoteRoom);
+    if (!t.map_url.empty()) texts_.back().link = t.map_url;
     y = add(kFirstColumn, y, t.proof, {.size = 9}, kNoteRoom);
     if (t.is_test) {
       y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);
@@ -89,6 +90,9 @@ class ticket_layout {
     pen_.frame(kMargin, top, kPageWidth - 2 * kMargin, height_);
     for (auto const& each : texts_) {
       pen_.text(each.x, top + each.y, each.block);
+      if (!each.link.empty()) {
+        pen_.link(each.x, top + each.y, {each.block.width, each.block.height}, each.link);
+      }
     }
     draw_barcode(pen_, kBarcodeLeft, top + kBarcodeTop, kBarcodeSide, barcode_);
   }
@@ -98,6 +102,7 @@ class ticket_layout {
     double x = 0;
     double y = 0;
     text_block block;
+    std::string_view link{};
   };
 
   // Each of these returns the y below what it has added.

@@ -59,7 +59,11 @@ std::string ticket_seal::seal(ticket_claims const& claims) const {
 }
 
 std::string ticket_seal::seal_pass(order_id pass) const {
-  return signed_text(pass_bytes(pass));
+  return signed_text(order_bytes(order_barcode::pass, pass));
+}
+
+std::string ticket_seal::seal_boarding_pass(order_id booking) const {
+  return signed_text(order_bytes(order_barcode::boarding_pass, booking));
 }
 
 std::string ticket_seal::signed_text(std::vector<std::byte> bytes) const {
@@ -82,7 +86,12 @@ std::optional<ticket_claims> open_seal(public_ticket_key const& key, std::string
 
 std::optional<order_id> open_pass_seal(public_ticket_key const& key, std::string_view barcode) {
   auto const content = verified_content(key, barcode);
-  return content ? pass_in(*content) : std::nullopt;
+  return content ? order_in(order_barcode::pass, *content) : std::nullopt;
+}
+
+std::optional<order_id> open_boarding_pass(public_ticket_key const& key, std::string_view barcode) {
+  auto const content = verified_content(key, barcode);
+  return content ? order_in(order_barcode::boarding_pass, *content) : std::nullopt;
 }
 
 }  // namespace chepiao

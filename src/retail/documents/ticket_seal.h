@@ -27,6 +27,7 @@ class ticket_seal {
   // The text of the barcode: "CP1" and the signed bytes in base64url.
   std::string seal(ticket_claims const&) const;
   std::string seal_pass(order_id) const;
+  std::string seal_boarding_pass(order_id booking) const;
   public_ticket_key const& public_key() const { return public_key_; }
 
  private:
@@ -42,5 +43,7 @@ class ticket_seal {
 std::optional<ticket_claims> open_seal(public_ticket_key const&, std::string_view barcode);
 // Likewise for the barcode of a pass.
 std::optional<order_id> open_pass_seal(public_ticket_key const&, std::string_view barcode);
+// The booking of a boarding pass.
+std::optional<order_id> open_boarding_pass(public_ticket_key const&, std::string_view barcode);
 
 }  // namespace chepiao

@@ -49,10 +49,11 @@ std::size_t draft::pass_rides_in(std::vector<ticket_id> const& tickets) const {
 
 namespace {
 
-// Whether tickets that were printed before are missing or out of date.
+// Whether tickets that were printed before are missing, out of date, or about to be needed.
 bool brings_tickets(order_news const& news) {
   return news.kind == letter_kind::order_ticketed || news.kind == letter_kind::order_moved ||
-         news.kind == letter_kind::seats_found || news.kind == letter_kind::schedule_changed;
+         news.kind == letter_kind::seats_found || news.kind == letter_kind::schedule_changed ||
+         news.kind == letter_kind::departure_reminder;
 }
 
 outbound::email_content compose(draft email, booking_link const& link) {

@@ -16,6 +16,11 @@ headline ticket_headline(draft const& d, order_news const& news) {
     return {d.say("email.subject.copy"), d.say("email.news.copy", {{"reference", d.reference()}})};
   }
   auto const& change = d.update.order(news.order).replaces;
+  if (change && change->keeps_places &&
+      d.update.order(news.order).tickets.size() > change->tickets.count()) {
+    return {d.say("email.subject.infant"),
+            d.say("email.news.infant", {{"reference", d.reference()}})};
+  }
   if (change && change->keeps_places) {
     return {d.say("email.subject.extras"),
             d.say("email.news.extras", {{"reference", d.reference()}})};
@@ -283,6 +288,9 @@ headline headline_for(draft const& d, order_news const& news) {
     case letter_kind::waitlist_joined:
       return {d.say("email.subject.waitlist_joined"),
               d.say("email.news.waitlist_joined", {{"reference", reference}})};
+    case letter_kind::departure_reminder:
+      return {d.say("email.subject.reminder"),
+              d.say("email.news.reminder", {{"reference", reference}})};
     case letter_kind::order_link:
       return {d.say("email.subject.link"), d.say("email.news.link", {{"reference", reference}})};
     case letter_kind::train_cancelled:
@@ -371,7 +379,8 @@ late_start late_start_of(draft const& d, order_news const& news, ticket_route co
   auto const delay = route.status.departure_shift();
   auto const is_early = delay < seconds{0};
   if (delay == seconds{0} ||
-      !(news.is_sale() || news.job || (is_early && news.kind == letter_kind::train_delayed))) {
+      !(news.is_sale() || news.job || news.kind == letter_kind::departure_reminder ||
+        (is_early && news.kind == letter_kind::train_delayed))) {
     return {};
   }
   auto const& from = route.current().from;

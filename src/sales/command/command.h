@@ -442,6 +442,8 @@ struct change_extras {
   sales_channel channel{};
   std::optional<quoted_cost> quoted{};
   bool part_of_journey = false;  // what travels along may be added to some legs of a journey only
+  // Joins the one adult of `tickets` on the lap, free of charge. The extras then stay as they are.
+  std::optional<passenger_ref> infant{};
 };
 
 // Somebody stands at a gate with a ticket.

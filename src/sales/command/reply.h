@@ -259,6 +259,7 @@ struct boarding_view {
   bool is_test = false;  // as in order_view
   shared_offer offer{};
   std::vector<ticket_id> moved_from{};  // tickets that the operator has exchanged for this one
+  order_id booking{};
 };
 
 // How a departure is run, and what hangs on it.

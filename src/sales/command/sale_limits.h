@@ -53,6 +53,8 @@ struct sale_limits {
   enum class name_rule : std::uint8_t { required, optional };
   enum class guest_rule : std::uint8_t { off, on };
   enum class voucher_rule : std::uint8_t { off, on };
+  enum class boarding_pass_rule : std::uint8_t { off, on };
+  enum class name_change_rule : std::uint8_t { staff, buyer };
 
   seconds hold_time{600};  // from RESERVED to EXPIRED
   int presale_days = 15;   // today is day 1
@@ -97,6 +99,11 @@ struct sale_limits {
 
   name_rule counter_names = name_rule::required;
   seconds void_window{15 * 60};  // after a counter sale's payment
+
+  boarding_pass_rule boarding_passes = boarding_pass_rule::off;
+  name_change_rule name_changes = name_change_rule::staff;
+  seconds name_change_cut_off{};  // before a passenger's first departure
+  seconds reminder{};             // before a journey begins; 0: none
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

@@ -128,7 +128,7 @@ struct exchange {
   // give no credit. With these, `tickets` may be empty, and then `others` is.
   ticket_set rebooks{};
   // Only the extras change. The n-th new ticket has the place of the n-th of `tickets`, and takes
-  // none of its own until the change is complete.
+  // none of its own until the change is complete. Any further ones are an added infant's.
   bool keeps_places = false;
   minor_units reclaimed{};    // the part of `fee` for discounts that the other tickets lose
   minor_units uncollected{};  // as in tickets_refunded

@@ -71,7 +71,15 @@ void add_issued_ticket(std::vector<issued_leg>& legs, order_view const& order, s
   if (!is_lost && ticket.place == ticket_place::none) legs.back().leg.route.status.cancelled = true;
 }
 
-// New legs take the position of the first leg that they replace.
+// An order that keeps its places has a ticket for each that it replaces, in the same order.
+bool is_reissue_of(issued_leg const& fresh, ticket_id old) {
+  auto const replaced = ticket_indices(fresh.order->replaces->tickets);
+  auto const index = fresh.leg.tickets.front().index;
+  return index < replaced.size() && replaced[index] == old.index;
+}
+
+// New legs take the position of the first leg that they replace. A reissued leg keeps its own,
+// since one order can reissue the legs of several journeys.
 void link_replacements(std::vector<issued_leg>& legs) {
   for (auto i = std::size_t{0}; i < legs.size(); ++i) {
     auto const& change = legs[i].order->replaces;
@@ -81,6 +89,7 @@ void link_replacements(std::vector<issued_leg>& legs) {
       auto const ticket = old.leg.tickets.front();
       if (has_ticket(given_back, ticket) || has_ticket(change->rebooks, ticket)) {
         old.is_current = false;
+        if (change->keeps_places && !is_reissue_of(legs[i], ticket)) continue;
         if (std::exchange(legs[i].is_original, false)) old.replaced_by.push_back(i);
       }
     }

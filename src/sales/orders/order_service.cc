@@ -70,6 +70,9 @@ void order_service::submit(order_command request,
           add_stand_in_documents(body.order, body.passengers);
           set_test_mode(engine_, body.passengers);
         }
+        if constexpr (std::is_same_v<decltype(body), change_extras&>) {
+          if (body.infant) add_stand_in_documents(body.new_order, std::span{&*body.infant, 1});
+        }
         if constexpr (std::is_same_v<decltype(body), redeem_voucher&>) {
           body.accepts_test_voucher = engine_.accepts_test_money();
         }

@@ -1,6 +1,7 @@
 // The part of order_check that is about cards, vouchers, extras and borrowed places.
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "sales/verify/order_check.h"
@@ -254,8 +255,14 @@ void order_check::check_borrowed_places(order_id id, findings& out) {
   auto const lends = [&](std::uint8_t index, held_ticket const& borrower) {
     return is_live(*lender, index) && has_same_place(lender->tickets[index], borrower);
   };
+  auto const added = o->tickets | std::views::drop(change.tickets.size());
+  auto const is_free_lap = [](held_ticket const& t) {
+    return t.place == ticket_place::lap && t.price == minor_units{};
+  };
   out.demand(lender != nullptr && change.others.empty() && change.rebooks.empty() &&
-                 std::ranges::equal(change.tickets, o->tickets, lends),
+                 std::ranges::equal(change.tickets,
+                                    o->tickets | std::views::take(change.tickets.size()), lends) &&
+                 std::ranges::all_of(added, is_free_lap),
              "borrows_another_place", id);
 }
 

@@ -32,6 +32,7 @@
 #include "sales/inventory/refusals.h"
 #include "server/common/cluster_refusals.h"
 #include "server/common/connection_refusals.h"
+#include "server/common/passenger_refusals.h"
 #include "server/common/refusals.h"
 #include "server/common/task_refusals.h"
 
@@ -48,7 +49,7 @@ std::span<refusal_id const> all_refusals() {
              kCounterSales, kOrderNotes,  kPayment,         kReports,       kWatch,
              kTaskActions,  kPromo,       kProducts,        kApi,           kFollower,
              kDrivers,      kConnections, kApprovals,       kCompensation,  kAccounting,
-             kImports,      kPhoneSignIn}) {
+             kImports,      kPhoneSignIn, kParties}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

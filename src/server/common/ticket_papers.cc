@@ -1,7 +1,6 @@
 #include "server/common/ticket_papers.h"
 
 #include <algorithm>
-#include <bit>
 #include <iterator>
 #include <utility>
 #include <vector>
@@ -95,7 +94,7 @@ std::int64_t calendar_sequence(std::span<order_view const> orders, instant now) 
   auto const age = std::chrono::floor<seconds>(now - orders.front().created_at);
   auto out = std::max<std::int64_t>(age.count(), 0);
   for (auto const& each : orders) {
-    out += was_ticketed(each.status) ? 1 + each.refunded.count() : 0;
+    out += was_ticketed(each.status) ? 1 + static_cast<std::int64_t>(each.refunded.count()) : 0;
   }
   return out;
 }

@@ -72,10 +72,10 @@ struct ticket_papers {
                                       paper_language,
                                       instant now,
                                       std::optional<order_id> only = std::nullopt) const;
-
- private:
   // Without its barcode. Requires a known route.
   paper_ticket texts_of(order_view const&, std::size_t ticket, paper_language) const;
+
+ private:
   ticket_claims claims_of(order_view const&, std::size_t ticket) const;
 };
 

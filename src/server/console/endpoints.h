@@ -35,6 +35,7 @@ void add_audit_log_endpoints(endpoint_table&);
 void add_import_endpoints(endpoint_table&);
 void add_balance_endpoints(endpoint_table&);
 void add_boarding_endpoints(endpoint_table&);
+void add_party_scan_endpoints(endpoint_table&);
 void add_driver_assignment_endpoints(endpoint_table&);
 void add_driver_boarding_endpoints(endpoint_table&);
 void add_driver_departure_endpoints(endpoint_table&);

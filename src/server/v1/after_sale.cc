@@ -194,6 +194,13 @@ async_result<order_response> change_own_extras(request_context const& c) {
 
 }  // namespace
 
+async_result<order_response> submit_extras_change(request_context const& c,
+                                                  change_extras const& request,
+                                                  std::string_view key,
+                                                  std::string_view meaning) {
+  return submit_after_sale(c, request, key, meaning);
+}
+
 result<std::vector<std::uint8_t>> ticket_positions(
     std::optional<std::vector<contract::text>> const& ticket_ids, order_id order) {
   auto positions = std::vector<std::uint8_t>{};

@@ -11,6 +11,7 @@
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 #include "server/endpoint/booking_access.h"
+#include "server/endpoint/order_access.h"
 
 // What the buyer's and the staff's refunds and changes share.
 
@@ -43,6 +44,12 @@ result<after_sale_request<change_tickets>> read_booking_change(request_context c
 result<after_sale_request<change_tickets>> booking_change_of(request_context const&,
                                                              found_booking const&,
                                                              contract::BookingChange const&);
+
+// Does not block. `meaning` is as in after_sale_request.
+async_result<order_response> submit_extras_change(request_context const&,
+                                                  change_extras const&,
+                                                  std::string_view key,
+                                                  std::string_view meaning);
 
 // The caller's admission for all new legs. Refusals: waiting_room, admission_invalid.
 result<std::optional<hall_admission>> admission_for(request_context const&, change_tickets const&);

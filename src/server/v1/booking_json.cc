@@ -12,6 +12,7 @@
 #include "retail/payment/payment_counter.h"
 #include "sales/event/billing_account.h"
 #include "sales/event/tender_names.h"
+#include "server/common/boarding_pass.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/payment_names.h"
 #include "server/common/place_class_text.h"
@@ -20,6 +21,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/station_json.h"
 #include "server/endpoint/tender_json.h"
+#include "server/v1/passenger_changes.h"
 #include "server/v1/ticket_actions_json.h"
 
 namespace chepiao::api::v1 {
@@ -242,7 +244,9 @@ contract::Booking booking_json(request_context const& c,
       .orders = contract::list_of(booking.orders, order_json),
       .journeys = contract::list_of(booking.journeys, journey_json),
       .money = booking_money_json(c, booking),
-      .actions = booking.actions ? std::optional{ticket_actions_json(c, booking)} : std::nullopt};
+      .actions = booking.actions ? std::optional{ticket_actions_json(c, booking)} : std::nullopt,
+      .boarding_pass = contract::only_if(has_boarding_pass(c.catalog.limits, booking), true),
+      .name_deadlines = booking.actions ? name_deadlines_json(c, booking) : std::nullopt};
 }
 
 std::optional<contract::text> former_reference_json(request_context const& c, order_id booking) {

@@ -44,6 +44,7 @@ void add_client_token_endpoints(endpoint_table&);
 void add_device_sign_in_endpoints(endpoint_table&);
 void add_erasure_endpoints(endpoint_table&);
 void add_own_account_endpoints(endpoint_table&);
+void add_passenger_change_endpoints(endpoint_table&);
 void add_personal_data_endpoints(endpoint_table&);
 void add_phone_sign_in_endpoints(endpoint_table&);
 void add_provider_sign_in_endpoints(

@@ -148,6 +148,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
       .demo_accounts = {}};
   out.country = c.catalog.country;
+  out.names_later = limits.name_changes == sale_limits::name_change_rule::buyer;
   out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;
   out.replaced = facts.is_replaced.get();

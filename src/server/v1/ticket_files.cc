@@ -13,6 +13,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/scan.h"
 #include "sales/offer/order_size.h"
+#include "server/common/boarding_pass.h"
 #include "server/endpoint/booking_access.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
@@ -129,11 +130,53 @@ async_result<http::response> get_order_calendar(request_context const& c,
   });
 }
 
+// The tickets of the passenger who has the named one, to hand to that passenger.
+std::optional<std::string> passenger_tickets_pdf(ticket_papers const& papers,
+                                                 found_booking const& booking,
+                                                 std::string_view ticket,
+                                                 paper_language language,
+                                                 barcode_form form) {
+  auto const id = parse_ticket_id(ticket);
+  auto const* const named = id ? booking.find(id->order) : nullptr;
+  if (!id || named == nullptr || id->index >= named->tickets.size()) return std::nullopt;
+  auto orders = booking.orders;
+  for (auto& order : orders) {
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      if (order.tickets[i].document != named->tickets[id->index].document) order.refunded.add(i);
+    }
+  }
+  return papers.tickets_pdf(orders, language, form);
+}
+
+async_result<http::response> get_boarding_pass_code(request_context const& c) {
+  return with_own_booking(c, pool_name::readers, [&c](found_booking const& booking) {
+    return barcode_image(ticket_code::aztec, has_boarding_pass(c.catalog.limits, booking)
+                                                 ? c.ticket_signer.seal_boarding_pass(booking.id())
+                                                 : "");
+  });
+}
+
+async_result<http::response> get_boarding_passes(request_context const& c,
+                                                 contract::GetBoardingPassesPdfQuery const& query) {
+  return with_own_booking(c, pool_name::printers, [&c, query](found_booking const& booking) {
+    auto pdf =
+        has_boarding_pass(c.catalog.limits, booking)
+            ? boarding_passes_pdf(ticket_documents(c), booking, passenger_language(query.lang))
+            : std::nullopt;
+    return ticket_file_response(ticket_file::pdf, std::move(pdf),
+                                to_text(reference_of(booking.id())));
+  });
+}
+
 async_result<http::response> get_booking_tickets(request_context const& c,
                                                  contract::GetBookingTicketsPdfQuery const& query) {
   return with_own_booking(c, pool_name::printers, [&c, query](found_booking const& booking) {
-    auto pdf = ticket_documents(c).tickets_pdf(booking.orders, passenger_language(query.lang),
-                                               barcode_form_named(query.format));
+    auto const papers = ticket_documents(c);
+    auto const language = passenger_language(query.lang);
+    auto const form = barcode_form_named(query.format);
+    auto pdf = query.passenger
+                   ? passenger_tickets_pdf(papers, booking, *query.passenger, language, form)
+                   : papers.tickets_pdf(booking.orders, language, form);
     return ticket_file_response(ticket_file::pdf, std::move(pdf),
                                 to_text(reference_of(booking.id())));
   });
@@ -171,6 +214,8 @@ void add_ticket_file_endpoints(endpoint_table& table) {
   table.add<op::getVoucherPdf>(get_card_pdf<&ticket_papers::voucher, contract::GetVoucherPdfQuery>);
   table.add<op::getJourneyCalendar>(get_order_calendar);
   table.add<op::getBookingTicketsPdf>(get_booking_tickets);
+  table.add<op::getBoardingPass>(get_boarding_pass_code);
+  table.add<op::getBoardingPassesPdf>(get_boarding_passes);
   table.add<op::getBookingCalendar>(get_booking_calendar);
 }
 

@@ -33,13 +33,8 @@ result<void> notify_selling_agency(agency_module const& agencies,
 
 compensation::delay_review::mail_port mail_port_of(notify_module& notify,
                                                    agency_module const& agencies) {
-  auto const recipient_of = [&notify](account_id buyer) -> std::optional<recipient> {
-    for (auto& each : notify.recipients(buyer, outbound::letter_kind::compensation_due)) {
-      if (outbound::mail_address_in(each.address) || outbound::is_phone_number(each.address)) {
-        return std::move(each);
-      }
-    }
-    return std::nullopt;
+  auto const recipient_of = [&notify](account_id buyer) {
+    return notify.mail_recipient(buyer, outbound::letter_kind::compensation_due);
   };
   return {recipient_of,
           [&notify](std::vector<outbound::letter> emails) {

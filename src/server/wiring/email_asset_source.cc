@@ -7,7 +7,9 @@
 
 #include "back_office/shop/shop_content.h"
 #include "platform/base/order_reference.h"
+#include "sales/journeys/journeys.h"
 #include "sales/read_model/order_view.h"
+#include "server/common/boarding_pass.h"
 #include "server/common/ticket_papers.h"
 
 namespace chepiao::app {
@@ -65,7 +67,13 @@ std::vector<outbound::mail_attachment> email_asset_source::files(
   auto const name = to_text(reference_of(orders.front().order));
   auto out = std::vector<outbound::mail_attachment>{};
   auto const render_pdf = [&, &order = orders.front()] {
-    if (!order.card) return papers.tickets_pdf(orders, in);
+    if (!order.card) {
+      auto const whole =
+          booking_view{orders, booking_journeys(orders, catalog->schedule(), catalog->limits)};
+      return api::has_boarding_pass(catalog->limits, whole)
+                 ? api::boarding_passes_pdf(papers, whole, in)
+                 : papers.tickets_pdf(orders, in);
+    }
     auto const is_pass = order.card->terms.kind == product_kind::pass;
     return papers.card_pdf(order, is_pass ? papers.pass(order, in) : papers.voucher(order, in), in);
   };

@@ -36,6 +36,16 @@ notify_module::notify_module(module_environment const& env,
   accounts.checkouts().set_site(env.config.site);
 }
 
+std::optional<recipient> notify_module::mail_recipient(account_id account,
+                                                       outbound::letter_kind kind) {
+  for (auto& each : recipients(account, kind)) {
+    if (outbound::mail_address_in(each.address) || outbound::is_phone_number(each.address)) {
+      return std::move(each);
+    }
+  }
+  return std::nullopt;
+}
+
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {
   auto out = post.channels().recipients(account, kind);
   auto const& box = post.box();

@@ -24,6 +24,8 @@ class notify_module final : public server_module {
   // The account's push channels, and its confirmed email address or else its phone. Reads the
   // database.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);
+  // Of those, the email address or phone.
+  std::optional<recipient> mail_recipient(account_id, outbound::letter_kind);
 
   post_office post;
 

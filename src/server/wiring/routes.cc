@@ -111,6 +111,7 @@ void add_passenger_endpoints(api::endpoint_table& table, server& s) {
   v1::add_order_endpoints(table, *s.trips.list, *s.trips.feed);
   v1::add_own_account_endpoints(table);
   v1::add_payment_endpoints(table);
+  v1::add_passenger_change_endpoints(table);
   v1::add_personal_data_endpoints(table);
   v1::add_phone_sign_in_endpoints(table);
   v1::add_provider_sign_in_endpoints(table, s.sign_in.provider);
@@ -139,6 +140,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_audit_log_endpoints(table);
   console::add_balance_endpoints(table);
   console::add_boarding_endpoints(table);
+  console::add_party_scan_endpoints(table);
   console::add_driver_assignment_endpoints(table);
   console::add_driver_boarding_endpoints(table);
   console::add_driver_departure_endpoints(table);

@@ -186,6 +186,7 @@ void server::start() {
   space_reserve.start();
   erasures.start();
   compensations.start();
+  reminders.start();
   trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
   payments.start();
@@ -210,6 +211,7 @@ void server::stop() {
   connected.stop();
   events.stop();
   erasures.stop();
+  reminders.stop();
   compensations.stop();
   store_sizes.stop();
   space_reserve.stop();

@@ -32,6 +32,7 @@
 #include "server/wiring/notify_module.h"
 #include "server/wiring/platform_modules.h"
 #include "server/wiring/realtime_module.h"
+#include "server/wiring/reminder_module.h"
 #include "server/wiring/retail_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
@@ -127,6 +128,7 @@ class server {
                           notify.mail(), agencies,         sales.writer, read_model};
   compensation_module compensations{env,    sales.writer, read_model, back_office, accounts.service,
                                     notify, agencies};
+  reminder_module reminders{env, read_model, back_office, accounts.service, notify};
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;

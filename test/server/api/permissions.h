@@ -210,6 +210,13 @@ inline constexpr auto kRows = std::to_array<row>({
      200, "", "TICKETED", "clerk support"},
     {"GET", "/api/v1/bookings/{reference}/tickets.pdf", access::owner, 200, {}, "TICKETED"},
     {"GET", "/api/v1/bookings/{reference}/calendar.ics", access::owner, 200, {}, "TICKETED"},
+    // Without the settings that offer them.
+    {"GET", "/api/v1/bookings/{reference}/boarding-pass.svg", access::owner, 404, {}, "TICKETED"},
+    {"GET", "/api/v1/bookings/{reference}/boarding-passes.pdf", access::owner, 404, {}, "TICKETED"},
+    {"PUT", "/api/v1/bookings/{reference}/names", access::owner, 409,
+     R"({"passengers":[{"ticket_id":"{id}-1","name":"A"}]})", "TICKETED"},
+    {"POST", "/api/v1/orders/{id}/infants", access::owner, 422,
+     R"({"ticket_ids":["{id}-1"],"passenger":{"name":"","type":"child"}})", "TICKETED"},
     {"PUT", "/api/v1/bookings/{reference}/invoices", access::owner, 200, R"({"name":"A Ltd"})",
      "TICKETED"},
     {"GET", "/api/v1/bookings/{reference}/invoices", access::owner, 200, {}, "TICKETED"},
@@ -337,6 +344,7 @@ inline constexpr auto kRows = std::to_array<row>({
      "dispatcher gate support"},
     // Staff is told that this is no ticket.
     {"POST", "/api/v1/checkins", access::staff, 422, R"({"barcode":"CP1"})", {}, "gate"},
+    {"POST", "/api/v1/party-scans", access::staff, 422, R"({"barcode":"CP1"})", {}, "gate"},
     {"GET",
      "/api/v1/admin/departures/{id}/drivers",
      access::staff,

@@ -15,6 +15,7 @@ import { goodwill } from './goodwill.mjs'
 import { mail } from './mail.mjs'
 import { movingIn } from './moving-in.mjs'
 import { operator } from './operator.mjs'
+import { parties } from './parties.mjs'
 import { partyWatch } from './party-watch.mjs'
 import { passes } from './passes.mjs'
 import { reading } from './reading.mjs'
@@ -26,5 +27,5 @@ import { travel } from './travel.mjs'
 
 export const operations = {
   ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery,
-  ...resellers, ...travel, ...agents, ...partyWatch, ...accounting, ...school, ...movingIn, ...calendar,
+  ...resellers, ...travel, ...agents, ...parties, ...partyWatch, ...accounting, ...school, ...movingIn, ...calendar,
 }

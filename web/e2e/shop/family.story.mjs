@@ -1,11 +1,14 @@
 // A family of four comes from the company's website, and books a return with a change on a phone.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { addGermanTranslations, notGerman } from '../../../test/drill/demo-translations.mjs'
 import { Inbox } from '../../../test/drill/guest-mail.mjs'
+import { missingTexts, pagesOf } from '../../../test/drill/pdf-text.mjs'
 import { visible } from '../browser.mjs'
+import { barcodeOnScreen } from '../console/gate.steps.mjs'
 import { signInToApi } from '../console/harness.mjs'
 import { closeNow, startServer as startDemoServer } from '../console/server.mjs'
 import { allTrainsListed, chooseTrain } from './search.steps.mjs'
@@ -111,10 +114,72 @@ export default async function ({ open, step, server, language, device, t }) {
     const maps = page.locator('a[href^="https://www.openstreetmap.org/"]')
     await visible(maps.nth(3))
     assert.match(await maps.first().getAttribute('href'), /mlat=49\.45000&mlon=11\.09000/)
-    const cards = await page.getByRole('article').allInnerTexts()
-    assert.deepEqual(cards.map((text) => /Flex|灵活票/.test(text)), [...Array(8).fill(false), ...Array(8).fill(true)])
     await family.inspect('family-booking')
     assert.deepEqual(otherSites, [])
+  })
+
+  const passes = page.locator('[data-boarding-pass]')
+  const singles = page.locator('[data-single-tickets]')
+  async function download(label) {
+    const [file] = await Promise.all([page.waitForEvent('download'), button(label).click()])
+    return readFileSync(await file.path())
+  }
+
+  await step('they get two barcodes and two pages', async () => {
+    await visible(passes.last().getByRole('img').locator('path'))
+    assert.equal(await page.getByRole('button', { name: t('ticket.enlarge') }).count(), 2)
+    assert.match(await barcodeOnScreen(family), /^CP1[\w-]{108}$/)
+    const pages = pagesOf(await download(t('order.pdf')))
+    assert.equal(pages.length, 2)
+    if (language === 'de') assert.deepEqual(notGerman(pages.flat().map(({ text }) => text).join(' ')), [])
+  })
+
+  await step('a passenger’s single tickets have the chosen fares, and can be shared', async () => {
+    for (const direction of await singles.all()) await button(names[1], direction).click()
+    const cards = await singles.getByRole('article').allInnerTexts()
+    assert.deepEqual(cards.map((text) => /Flex|灵活票/.test(text)), [false, false, true, true])
+    await family.inspect('family-singles')
+    await button(names[1], singles.last()).click()
+    assert.deepEqual(missingTexts(await download(t('boardingPass.share')), names), [names[0], names[2], names[3]])
+    await button(names[1], singles.first()).click()
+  })
+
+  await step('the buyer corrects a name and adds an infant', async () => {
+    const dialog = page.getByRole('dialog')
+    await button(t('names.change')).click()
+    await dialog.getByRole('textbox').nth(1).fill('Bernd Berg')
+    await family.inspect('family-names')
+    await button(t('names.save')).click()
+    await visible(passes.last().getByText('Bernd Berg'))
+    await button(t('infant.add')).click()
+    await field(t('passenger.name'), dialog).fill('Emil Berg')
+    await family.inspect('family-infant')
+    await button(t('infant.confirm'), dialog).click()
+    await visible(page.getByText(t('order.confirmed.INFANT')))
+    assert.deepEqual((await passes.allInnerTexts()).map((text) => text.includes('Emil Berg')), [true, true])
+    await family.inspect('family-with-infant')
+  })
+
+  await step('a group books under its buyer’s name, and pastes the others later', async () => {
+    await family.goto(`/journeys?from=MUC&to=SZG&date=${outward}&adults=6`)
+    await chooseTrain(family)
+    await field(t('passenger.name')).first().fill(names[0])
+    await button(t('names.later')).click()
+    await field(t('guest.email')).fill('anna@example.org')
+    await family.inspect('group-form')
+    await button(t('booking.hold')).click()
+    await page.waitForURL('**/orders/*')
+    await page.getByRole('button', { name: /€/ }).click()
+    await visible(passes.getByText('Anna Berg +5'))
+    await button(t('names.change')).click()
+    await page.getByRole('dialog').getByRole('textbox').nth(1).evaluate((input, text) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', text)
+      input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+    }, `${names.slice(1).join('\r\n')}\r\n`)
+    await button(t('names.save')).click()
+    await visible(passes.getByText('David Berg'))
+    assert.deepEqual(await passes.locator('bdi').allInnerTexts(), [...names, 'Anna Berg +4', 'Anna Berg +5'])
   })
 
   await step('a form without names shows the total of the results, with the return discount', async () => {

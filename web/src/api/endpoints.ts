@@ -5,7 +5,7 @@ import type {
   NewPassenger, NewSession, NewWaiting, NewWatchJob, Order, Payment, PaymentMethod, ProviderReturn, Schemas,
 } from './types'
 
-export type BookingFile = 'tickets.pdf' | 'calendar.ics'
+export type BookingFile = 'tickets.pdf' | 'boarding-passes.pdf' | 'calendar.ics'
 
 export const api = {
   settings: () => get('/settings'),
@@ -89,13 +89,16 @@ export const api = {
   orderCard: (order: Schemas['NewCardOrder'], key: string) => post('/card-orders', { body: order, key }),
   refundCard: (id: string, refund: Schemas['NewRefund'], key: string) => post('/orders/{id}/refunds', { path: { id }, body: refund, key }),
   changeExtras: (id: string, change: Schemas['ExtrasChange'], key: string) => post('/orders/{id}/extras', { path: { id }, body: change, key }),
+  addInfant: (id: string, body: Schemas['NewInfant'], key: string) => post('/orders/{id}/infants', { path: { id }, body, key }),
+  changeNames: (reference: string, passengers: Schemas['NameChange'][]) => put('/bookings/{reference}/names', { path: { reference }, body: { passengers } }),
   redeemVoucher: (id: string, code: string, key: string) => post('/orders/{id}/vouchers', { path: { id }, body: { code }, key }),
   changeQuote: (reference: string, change: BookingChange) => post('/bookings/{reference}/change-quotes', { path: { reference }, body: change }),
   change: (reference: string, change: BookingChange, quote: string, key: string) =>
     post('/bookings/{reference}/changes', { path: { reference }, body: { ...change, quote }, key }),
   // What a gate reads.
   ticketCode: (id: string, n: number) => getText('/orders/{id}/tickets/{n}/aztec.svg', { path: { id, n } }),
-  bookingFile: (reference: string, file: BookingFile, lang: string) => getBlob(`/bookings/{reference}/${file}`, { path: { reference }, query: { lang } }),
+  bookingFile: (reference: string, file: BookingFile, lang: string, passenger?: string) =>
+    getBlob(`/bookings/{reference}/${file}`, { path: { reference }, query: { lang, ...(passenger && { passenger }) } }),
   statement: (month?: string) => get('/statement', { query: { month } }),
   makeOutInvoice: (reference: string, buyer: InvoiceBuyer) => put('/bookings/{reference}/invoices', { path: { reference }, body: buyer }),
   invoices: (reference: string) => get('/bookings/{reference}/invoices', { path: { reference } }),

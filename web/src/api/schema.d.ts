@@ -6659,6 +6659,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/bookings/{reference}/boarding-pass.svg": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the one barcode that boards a booking's tickets, as an Aztec code
+         * @description Refused with `unknown_ticket` unless the booking has `boarding_pass`.
+         */
+        get: operations["getBoardingPass"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/bookings/{reference}/boarding-passes.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a booking's boarding passes as a PDF
+         * @description Refused like the barcode.
+         */
+        get: operations["getBoardingPassesPdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/bookings/{reference}/calendar.ics": {
         parameters: {
             query?: never;
@@ -6812,6 +6852,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/bookings/{reference}/names": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Give or correct the names of passengers
+         * @description For those in the booking's `name_deadlines`. A name applies to all of that passenger's tickets in this booking, and barcodes stay valid. Refused with `name_change_closed`, or `ask_seller` if an agency sold it.
+         */
+        put: operations["changeNames"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/bookings/{reference}/refund-quotes": {
         parameters: {
             query?: never;
@@ -6917,7 +6977,7 @@ export interface paths {
         put?: never;
         /**
          * Check in a ticket
-         * @description Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's last arrival. Such a ticket is not refunded or changed any more. A pass's barcode checks in its holder's reservation: the one on `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`.
+         * @description Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's last arrival. Such a ticket is not refunded or changed any more. A pass's barcode checks in its holder's reservation: the one on `departure_id`, or else the one that leaves nearest to the time. Without one it is refused as `pass_not_reserved`. A boarding pass checks in the ticket of its booking that `ticket_id` names, and is refused as `choose_passengers` without it.
          */
         post: operations["checkIn"];
         delete?: never;
@@ -7891,6 +7951,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{id}/infants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add an infant on an adult's lap
+         * @description It is free. The adult's tickets are reissued as for a change of extras, and the new order also has a lap ticket for each of their legs. Refused with `too_many_lap_children` if no lap is free, or `ask_seller` if an agency sold it.
+         */
+        post: operations["addInfant"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{id}/invoice": {
         parameters: {
             query?: never;
@@ -8213,6 +8293,26 @@ export interface paths {
          * @description Needs no names, and holds nothing. The text carries the present terms of the passes and the promo code, but neither their ids nor the code, so it may stand in a URL. Errors name their field: `too_many_passengers`, `invalid_field` for a type that is not sold or an age that does not fit it, `child_alone`, `unknown_product`, `product_not_offered`, `too_many_extras`, `unknown_pass`, `pass_used_up`, `pass_blocked`, `test_purchase`, and those of a promo code.
          */
         post: operations["describeParty"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/party-scans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the tickets that a boarding pass stands for
+         * @description Its booking's valid tickets on `departure_id`, or else on the departure that leaves nearest to now. It checks nobody in. Refusals: `ticket_invalid`, `already_refunded`, `other_departure`.
+         */
+        post: operations["findParty"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11235,6 +11335,8 @@ export interface components {
              * @description When the passenger gets off, likewise.
              */
             arrives_at?: string;
+            /** @description The boarding pass of this booking stands for it too. */
+            booking_id?: string;
             /** @description The ticket has been checked in. */
             checked_in: boolean;
             /** @description Class code. */
@@ -11318,6 +11420,11 @@ export interface components {
         Booking: {
             /** @description For each paid ticket that has not been refunded or changed. Not in a list of bookings. */
             actions?: components["schemas"]["TicketActions"][];
+            /**
+             * @description Present if one barcode boards all its tickets; see `boarding-pass.svg`.
+             * @constant
+             */
+            boarding_pass?: true;
             /** @description The id of its first order. */
             booking_id: string;
             /** @description Of an imported booking, in the former system. */
@@ -11329,6 +11436,8 @@ export interface components {
             /** @description By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment. */
             journeys: components["schemas"]["BookingJourney"][];
             money: components["schemas"]["BookingMoney"];
+            /** @description The passengers whose names the buyer can still change, if any. Not in a list of bookings. */
+            name_deadlines?: components["schemas"]["NameDeadline"][];
             /** @description Oldest first, including changes that were never paid. */
             orders: components["schemas"]["Order"][];
             reference: components["schemas"]["OrderReference"];
@@ -12102,7 +12211,7 @@ export interface components {
              * @description When the gate saw the ticket, if it could not tell at once.
              */
             seen_at?: string;
-            /** @description Only with a pass: the reservation that the gate admitted offline. */
+            /** @description With a boarding pass, who boards. With a pass, the reservation that the gate admitted offline. */
             ticket_id?: string;
         };
         ClassOffer: {
@@ -14502,7 +14611,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "monthly_invoice" | "sms_code" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "watch_disrupted" | "departure_reminder" | "monthly_invoice" | "sms_code" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "staff_invitation" | "order_link" | "departure_message" | "compensation_due" | "email_changed" | "booking_email_changed" | "refund_failed" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -14685,10 +14794,24 @@ export interface components {
         MonthlyInvoices: {
             invoices: components["schemas"]["MonthlyInvoice"][];
         };
+        NameChange: {
+            name: string;
+            /** @description Any ticket of the passenger. */
+            ticket_id: string;
+        };
+        NameChanges: {
+            passengers: components["schemas"]["NameChange"][];
+        };
         NameCorrection: {
             name: string;
             /** @description Any ticket of the passenger in this order. */
             ticket_id: string;
+        };
+        NameDeadline: {
+            /** @description A ticket of the passenger. */
+            ticket_id: string;
+            /** Format: date-time */
+            until: string;
         };
         NewAccount: {
             /** @description Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is refused with the reason. */
@@ -14905,6 +15028,12 @@ export interface components {
             language?: "zh" | "en" | "de" | "fr" | "es";
             /** @description A mobile number in place of `email`, where `sends_sms` is on. */
             phone?: string;
+        };
+        NewInfant: {
+            /** @description Of the type `child`. Refusals name it `passengers[0]`. */
+            passenger: components["schemas"]["NewPassenger"];
+            /** @description Of one adult in this order. */
+            ticket_ids: string[];
         };
         NewInvitation: {
             email: string;
@@ -15378,6 +15507,8 @@ export interface components {
         };
         OnBoardScan: {
             barcode: string;
+            /** @description With a boarding pass, who boards. */
+            ticket_id?: string;
         };
         OnBoardVoid: {
             order_id: string;
@@ -15763,7 +15894,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "name_corrected" | "email_corrected" | "message_sent" | "check_in_refused" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "compensated" | "extras_requested" | "extras_changed" | "extras_completed";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "check_in_undone" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "infant_added" | "name_corrected" | "email_corrected" | "message_sent" | "check_in_refused" | "not_running" | "running_again" | "card_ordered" | "card_refunded" | "voucher_redeemed" | "discount_returned" | "voided" | "fee_returned" | "compensated" | "extras_requested" | "extras_changed" | "extras_completed";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance" | "voucher";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -15805,6 +15936,11 @@ export interface components {
             pass_id?: string;
             /** @description A passenger type's code. Left out: the cheapest for the `age` that needs no proof, or `adult`. */
             type?: string;
+        };
+        PartyScan: {
+            barcode: string;
+            /** @description As in a check-in. */
+            departure_id?: string;
         };
         PassBarcode: {
             /** @description `CP1...`, see docs/reference/barcode-format.md. */
@@ -17167,6 +17303,8 @@ export interface components {
             legs_max: number;
             /** @description The modes that the timetable uses, the most frequent first. */
             modes?: components["schemas"]["TransportMode"][];
+            /** @description Buyers can change names after the purchase, so a group may book with provisional ones. */
+            names_later?: boolean;
             /** @description Whose tickets these are. */
             operator_name: string;
             /** @description Those on sale, adult first. */
@@ -32351,6 +32489,62 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getBoardingPass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It has only the booking's id, and stays the same through changes; see docs/reference/barcode-format.md. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/svg+xml": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getBoardingPassesPdf: {
+        parameters: {
+            query?: {
+                /** @description Language of the file; the operator's default if absent. */
+                lang?: "zh" | "en" | "de" | "fr" | "es";
+            };
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A4, one page for each journey. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getBookingCalendar: {
         parameters: {
             query?: {
@@ -32685,6 +32879,41 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    changeNames: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
+                reference: components["parameters"]["BookingReference"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NameChanges"];
+            };
+        };
+        responses: {
+            /** @description They have these names. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     quoteBookingRefund: {
         parameters: {
             query?: never;
@@ -32771,6 +33000,8 @@ export interface operations {
                 format?: "CP1" | "U2";
                 /** @description Language of the file; the operator's default if absent. */
                 lang?: "zh" | "en" | "de" | "fr" | "es";
+                /** @description A ticket's id: only the tickets of its passenger. */
+                passenger?: string;
             };
             header?: never;
             path: {
@@ -34724,6 +34955,46 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    addInfant: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewInfant"];
+            };
+        };
+        responses: {
+            /** @description The new order, which is TICKETED. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getInvoices: {
         parameters: {
             query?: never;
@@ -35331,6 +35602,39 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    findParty: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PartyScan"];
+            };
+        };
+        responses: {
+            /** @description In the order of the booking. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Boarding"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

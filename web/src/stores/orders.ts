@@ -83,6 +83,11 @@ export const useOrderStore = defineStore('orders', () => {
     orderCard: (order: Schemas['NewCardOrder'], key: string): Promise<Order> => act(api.orderCard(order, key)),
     refundCard: (id: string, refund: Schemas['NewRefund'], key: string): Promise<Order> => act(api.refundCard(id, refund, key)),
     changeExtras: (id: string, change: Schemas['ExtrasChange'], key: string): Promise<Order> => act(api.changeExtras(id, change, key)),
+    addInfant: (id: string, body: Schemas['NewInfant'], key: string): Promise<Order> => act(api.addInfant(id, body, key)),
+    async changeNames(reference: string, passengers: Schemas['NameChange'][]): Promise<void> {
+      await api.changeNames(reference, passengers)
+      await loadBooking(reference).catch(() => undefined)
+    },
     redeem: (id: string, code: string, key: string): Promise<Order> => act(api.redeemVoucher(id, code, key)),
     change: (id: string, change: BookingChange, quote: string, key: string): Promise<Order> => act(api.change(id, change, quote, key)),
   }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/after_sale/added_infant.h"
 #include "sales/booking/after_sale/booking_prices.h"
 #include "sales/booking/after_sale/change_plan.h"
 #include "sales/booking/after_sale/ticket_terms.h"
@@ -21,8 +22,8 @@
 #include "sales/offer/passenger_rules.h"
 #include "sales/offer/sale_terms.h"
 
-// Changing the extras of tickets. The tickets are reissued in a new order, so payments, documents
-// and reports treat it as any other change.
+// Changing the extras of tickets, or adding an infant. The tickets are reissued in a new order, so
+// payments, documents and reports treat it as any other change.
 
 namespace chepiao {
 namespace {
@@ -75,10 +76,11 @@ class extras_planner {
       is_unchanged = is_unchanged && std::ranges::is_permutation(cost.tickets.back().offer->extras,
                                                                  old_.tickets[index].offer->extras);
     }
-    if (is_unchanged) return refuse(refusal_code::extras_unchanged, "tickets");
+    if (is_unchanged && !request_.infant) return refuse(refusal_code::extras_unchanged, "tickets");
     if (!request_.part_of_journey) TRY(check_whole_journeys());
     cost.promo = promo_use_of(cost.tickets);
     TRY(check_capacity(book_, sale_.rules, cost.tickets, plan_.replaces.parts()));
+    if (request_.infant) TRY(add_infant(*request_.infant));
     cost.fee = plan_.replaces.difference_fee;
     auto const row = exchange_row{.old_order = {}, .credit = plan_.credit, .fee = cost.fee};
     cost.to_pay = row.due(total_price(cost.tickets));
@@ -105,6 +107,23 @@ class extras_planner {
     }
     auto const& row = book_.departure(book_.ticket({old_.order, index}));
     return check_leg(book_, at_, row.id, stops, t.place_class, {});
+  }
+
+  // The infant shares the adult's rights after a disruption.
+  result<void> add_infant(passenger_ref const& infant) {
+    auto& tickets = plan_.cost.tickets;
+    auto const adult = tickets;
+    auto added = TRY(infant_tickets(book_, sale_, infant, plan_.replaces.parts(), adult, places_));
+    for (auto& each : added) {
+      auto const carrier = std::ranges::find(adult, each.leg, &held_ticket::leg) - adult.begin();
+      for (auto* const rights : {&plan_.fee_free, &plan_.lasting}) {
+        if (std::ranges::count(*rights, carrier) > 0) {
+          rights->push_back(static_cast<std::uint8_t>(tickets.size()));
+        }
+      }
+      tickets.push_back(std::move(each));
+    }
+    return {};
   }
 
   // A unit that the ticket has keeps its price, and needs no check.
@@ -186,8 +205,9 @@ class extras_planner {
     fresh.departure = place.id;
     fresh.price = old.price - old.offer->extras_price();
     fresh.offer.edit().extras.clear();
+    places_.push_back(place);
     for (auto const& unit : old.offer->extras) {
-      if (unit.is_seat_fee()) {
+      if (unit.is_seat_fee() || request_.infant) {
         add_extra(fresh, unit);
       }
     }
@@ -235,6 +255,7 @@ class extras_planner {
   std::uint32_t slot_;
   order_view old_;
   extras_plan plan_{};
+  std::vector<leg_place> places_{};  // one for each reissued ticket
 };
 
 result<ticket_mask> tickets_to_reissue(book const& b, change_extras const& request, instant now) {

@@ -3,6 +3,7 @@
 
 #include "platform/base/check.h"
 #include "sales/booking/disruptions/operator_moves.h"
+#include "sales/booking/orders/booking_orders.h"
 #include "sales/booking/orders/sandbox_orders.h"
 #include "sales/booking/state/book.h"
 
@@ -39,7 +40,8 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
                        .checked_in = t.checked_in,
                        .is_test = is_test_order(*this, slot, o.status),
                        .offer = offer(t),
-                       .moved_from = tickets_moved_to(*this, {o.id, i})});
+                       .moved_from = tickets_moved_to(*this, {o.id, i}),
+                       .booking = booking_id(*this, slot)});
       }
     }
   }

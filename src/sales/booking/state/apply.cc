@@ -185,14 +185,16 @@ ticket_row book::row_of(held_ticket const& held) {
   return row;
 }
 
-void book::add_tickets(std::uint32_t order, std::vector<held_ticket> const& tickets, bool borrow) {
+void book::add_tickets(std::uint32_t order,
+                       std::vector<held_ticket> const& tickets,
+                       std::size_t borrowers) {
   CHECK(!tickets.empty() && tickets.size() <= kTicketsPerOrderMax);
   auto const first = tickets_.add(tickets.size());
   orders_[order].first_ticket = first;
   orders_[order].tickets = static_cast<std::uint8_t>(tickets.size());
   for (auto i = std::uint32_t{0}; i < tickets.size(); ++i) {
     auto row = row_of(tickets[i]);
-    row.borrows_place = borrow;
+    row.borrows_place = i < borrowers;
     tickets_.set(first + i, row);
     count_pass(row, 1);
     if (counts_trips(row)) {
@@ -244,7 +246,7 @@ void book::apply(order_reserved const& e, instant at) {
   }
   auto const keeps_places = e.replaces && e.replaces->keeps_places;
   if (keeps_places) {
-    CHECK(e.replaces->tickets.size() == e.tickets.size() && e.replaces->others.empty());
+    CHECK(e.replaces->tickets.size() <= e.tickets.size() && e.replaces->others.empty());
     supplements_[slot].keeps_places = true;
   }
   if (e.replaces && e.replaces->reclaimed != minor_units{}) {
@@ -257,7 +259,7 @@ void book::apply(order_reserved const& e, instant at) {
     supplements_[slot].is_split = true;
     vacate_places(e.replaces->parts());
   }
-  add_tickets(slot, e.tickets, keeps_places);
+  add_tickets(slot, e.tickets, keeps_places ? e.replaces->tickets.size() : 0);
 }
 
 void book::apply(order_waitlisted const& e, instant at) {

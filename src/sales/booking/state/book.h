@@ -345,7 +345,7 @@ class book {
   void note_free_seat(ticket_row const&);
   void index_order(std::uint32_t slot);
   std::uint32_t add_order(order_id, account_id, currency, instant at, instant pay_by);
-  void add_tickets(std::uint32_t order, std::vector<held_ticket> const&, bool borrow = false);
+  void add_tickets(std::uint32_t order, std::vector<held_ticket> const&, std::size_t borrowers = 0);
   ticket_row row_of(held_ticket const&);
   void occupy(ticket_row const&);
   void count_products(ticket_row const&, int step);

@@ -13,6 +13,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/leg_facts_text.h"
+#include "server/common/passenger_refusals.h"
 #include "server/common/product_json.h"
 #include "server/common/refusals.h"
 #include "server/common/stretch.h"
@@ -24,7 +25,7 @@
 namespace chepiao::api::console {
 namespace {
 
-boarding_view checked_in_view(order_view const& order, std::uint8_t index) {
+boarding_view boarding_view_of(order_view const& order, std::uint8_t index, bool is_checked_in) {
   auto const& t = order.tickets.at(index);
   return {.ticket = {.order = order.order, .index = index},
           .passenger = t.type,
@@ -34,9 +35,10 @@ boarding_view checked_in_view(order_view const& order, std::uint8_t index) {
           .to = t.to,
           .coach = t.coach,
           .label = t.label,
-          .checked_in = true,
+          .checked_in = is_checked_in,
           .is_test = order.is_test,
-          .offer = t.offer};
+          .offer = t.offer,
+          .booking = order.booking()};
 }
 
 void set_boarding_offer(contract::BoardingTicket& out,
@@ -62,13 +64,14 @@ void set_boarding_offer(contract::BoardingTicket& out,
   }
 }
 
-contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
-                                              departure_id departure,
-                                              boarding_view const& view,
-                                              std::optional<leg_facts> const& leg) {
+contract::BoardingTicket listed_ticket_json(catalog_snapshot const& catalog,
+                                            departure_id departure,
+                                            boarding_view const& view,
+                                            std::optional<leg_facts> const& leg) {
   auto const& schedule = catalog.schedule();
   auto out = contract::BoardingTicket{};
   out.ticket_id = to_text(view.ticket);
+  out.booking_id = to_text(view.booking);
   for (auto const id : view.moved_from) {
     (out.moved_from ? *out.moved_from : out.moved_from.emplace()).emplace_back(to_text(id));
   }
@@ -98,6 +101,19 @@ contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
   out.checked_in = view.checked_in;
   return out;
 }
+
+}  // namespace
+
+contract::BoardingTicket boarding_ticket_json(catalog_snapshot const& catalog,
+                                              order_view const& order,
+                                              std::uint8_t index,
+                                              bool is_checked_in) {
+  return listed_ticket_json(catalog, order.tickets.at(index).departure,
+                            boarding_view_of(order, index, is_checked_in),
+                            order.routes.at(index).current());
+}
+
+namespace {
 
 async_result<contract::Boarding> get_boarding_list(request_context const& c) {
   auto const id = TRY(departure_of(c.schedule, c.path(), "id")).id;
@@ -140,6 +156,25 @@ async_result<ticket_id> scanned_ticket(request_context const& c,
               }
               return id;
             });
+      });
+}
+
+// The named ticket of a boarding pass's booking, or the one that the operator has moved it to.
+async_result<ticket_id> party_ticket(request_context const& c,
+                                     contract::CheckIn const& body,
+                                     order_id booking) {
+  if (!body.ticket_id) return refuse(refusal_code::choose_passengers, "ticket_id");
+  auto const id = parse_ticket_id(*body.ticket_id);
+  if (!id) return refuse(refusal_code::invalid_field, "ticket_id");
+  return find_order(c, id->order, std::nullopt)
+      .then([&c, body, booking, id = *id](order_view const& order) -> async_result<ticket_id> {
+        if (order.booking() != booking || id.index >= order.tickets.size()) {
+          return refuse(refusal_code::unknown_ticket, "ticket_id");
+        }
+        auto claims = ticket_claims{};
+        claims.ticket = id;
+        claims.departure = order.tickets[id.index].departure;
+        return scanned_ticket(c, body, claims);
       });
 }
 
@@ -197,10 +232,8 @@ async_result<check_in_response> answer_check_in(request_context const& c,
   auto const& order = decided->order;
   // The repeat of a pass's scan may have found a later reservation than the one that it replays.
   if (order.order != id.order) return refuse(refusal_code::idempotency_key_reused);
-  return check_in_response{
-      boarding_ticket_json(c.catalog, order.tickets.at(id.index).departure,
-                           checked_in_view(order, id.index), order.routes.at(id.index).current()),
-      decision_headers(c, *decided)};
+  return check_in_response{boarding_ticket_json(c.catalog, order, id.index, true),
+                           decision_headers(c, *decided)};
 }
 
 // Not audited: check-ins are in the journal, and too many for the audit log.
@@ -222,7 +255,7 @@ contract::Boarding boarding_list_json(catalog_snapshot const& catalog,
     if (view.route && std::to_underlying(each.to) < view.route->run.stops.size()) {
       leg = leg_of(id, view.route->run, view.route->day_start, each.from, each.to);
     }
-    out.tickets.push_back(boarding_ticket_json(catalog, id, each, leg));
+    out.tickets.push_back(listed_ticket_json(catalog, id, each, leg));
   }
   return out;
 }
@@ -242,6 +275,9 @@ async_result<check_in_response> check_barcode_in(request_context const& c,
   };
   if (auto const claims = scanned_claims(c, body.barcode)) {
     return scanned_ticket(c, body, *claims).then(submit);
+  }
+  if (auto const booking = open_boarding_pass(c.ticket_signer.public_key(), body.barcode)) {
+    return party_ticket(c, body, *booking).then(submit);
   }
   auto const pass = open_pass_seal(c.ticket_signer.public_key(), body.barcode);
   if (!pass) return refuse(refusal_code::ticket_invalid, "barcode");

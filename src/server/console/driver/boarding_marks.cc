@@ -30,7 +30,10 @@ async_result<check_in_response> scan_on_board(request_context const& c,
   auto const departure = TRY(followed_departure(c, c.path()));
   auto const key = TRY(idempotency_key(c.request));
   auto const body = TRY(input);
-  return check_barcode_in(c, key, {.barcode = body.barcode, .departure_id = to_text(departure.id)});
+  return check_barcode_in(c, key,
+                          {.barcode = body.barcode,
+                           .departure_id = to_text(departure.id),
+                           .ticket_id = body.ticket_id});
 }
 
 result<void> check_no_show(order_view const& order, ticket_id id) {

@@ -69,6 +69,8 @@ std::string_view email_kind_name(letter_kind kind) {
       return "staff_invitation";
     case letter_kind::agency_notice:
       return "agency_notice";
+    case letter_kind::departure_reminder:
+      return "departure_reminder";
     case letter_kind::sms_code:
       return "sms_code";
     case letter_kind::monthly_invoice:

@@ -19,6 +19,7 @@
 #include "server/endpoint/endpoint_table.h"
 #include "server/v1/contact_address.h"
 #include "server/v1/guest_access.h"
+#include "server/v1/passenger_changes.h"
 
 // Corrections of a passenger's name and of a guest's email address.
 
@@ -52,19 +53,8 @@ result<void> correct_passenger_name(request_context const& c,
   if (!id || id->order != order.order || id->index >= order.tickets.size()) {
     return refuse(refusal_code::invalid_field, "ticket_id");
   }
-  auto const& ticket = order.tickets[id->index];
-  auto made = order_correction{.staff = c.caller, .at = c.time.now()};
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if (order.tickets[i].passenger != ticket.passenger) continue;
-    // Earlier releases gave namesakes without documents one passenger id.
-    if (order.tickets[i].document != ticket.document)
-      return refuse(refusal_code::name_not_correctable);
-    made.tickets.add(i);
-  }
-  auto const is_changed = TRY(c.accounts.corrections().correct(order.account, ticket.passenger,
-                                                               order.booking(), body.name));
-  if (is_changed) record_correction(c.records, order.order, made);
-  return announce_correction(c, order, ticket.passenger, made);
+  auto const made = TRY(v1::correct_name(c, order, id->index, body.name, c.caller));
+  return announce_correction(c, order, order.tickets[id->index].passenger, made);
 }
 
 // The address of a registered account can reset its password, so only its owner changes it.

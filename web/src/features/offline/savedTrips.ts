@@ -2,7 +2,7 @@
 import { del, get, update } from 'idb-keyval'
 import type { Booking, Order, Ticket } from '@/api/types'
 import { allTickets } from '@/features/itinerary/bookingTickets'
-import { fetchBarcode, fetchPassBarcode } from '@/features/ticket/fetchBarcode'
+import { fetchBarcode, fetchBoardingPass, fetchPassBarcode } from '@/features/ticket/fetchBarcode'
 import { journeysOfOrder } from '@/features/trip/directions'
 import { userCache } from '@/stores/userCache'
 
@@ -13,7 +13,7 @@ export interface SavedTrips {
   owner: string
   trips: { booking: Booking; savedAt: string }[]
   savedAt: string
-  // By barcodeKey(), or by the order of a pass.
+  // By barcodeKey(), or by the order of a pass or the booking of a boarding pass.
   barcodes: Record<string, string>
 }
 
@@ -23,9 +23,17 @@ const storageKey = (holder: Holder): string => `trips.${holder}`
 export const barcodeKey = (ticket: Ticket): string =>
   [ticket.ticket_id, ticket.departure_id, ticket.coach, ticket.seat, ticket.expected_departs_at, ticket.expected_arrives_at].join(' ')
 
+// A large party would take a request for each ticket, and its boarding pass does for all.
+const singleTicketsMax = 32
+const savedTickets = (booking: Booking): Ticket[] => {
+  const valid = allTickets(booking).filter(({ status }) => status === 'TICKETED')
+  return booking.boarding_pass && valid.length > singleTicketsMax ? [] : valid
+}
+
 const wantedBarcodes = ({ trips }: Pick<SavedTrips, 'trips'>): { key: string; fetch: () => Promise<string> }[] =>
   trips.flatMap(({ booking }) => [
-    ...allTickets(booking).flatMap((ticket) => (ticket.status === 'TICKETED' ? { key: barcodeKey(ticket), fetch: () => fetchBarcode(ticket) } : [])),
+    ...(booking.boarding_pass ? [{ key: booking.booking_id, fetch: () => fetchBoardingPass(booking.booking_id) }] : []),
+    ...savedTickets(booking).map((ticket) => ({ key: barcodeKey(ticket), fetch: () => fetchBarcode(ticket) })),
     ...booking.orders.flatMap(({ order_id, status, card }) => (status === 'TICKETED' && card?.kind === 'pass' ? { key: order_id, fetch: () => fetchPassBarcode(order_id) } : [])),
   ])
 

@@ -10,7 +10,7 @@ import { useOrderStore } from '@/stores/orders'
 import UiNotice from '@/ui/UiNotice.vue'
 import { isUnpaid } from './orderLegs'
 
-type Confirmation = 'TICKETED' | 'CHANGED' | 'REFUNDED' | 'PAID' | 'EXTRAS'
+type Confirmation = 'TICKETED' | 'CHANGED' | 'REFUNDED' | 'PAID' | 'EXTRAS' | 'INFANT' | 'NAMES'
 
 const { booking } = defineProps<{ booking: Booking }>()
 
@@ -47,6 +47,8 @@ watch(
 // The booking does not say who refunded or changed it, so only what was done on this page is confirmed.
 useOrderStore().$onAction(({ name, after }) => {
   if (name === 'changeExtras') after(({ status }) => status === 'TICKETED' && announce('EXTRAS'))
+  if (name === 'addInfant') after(() => announce('INFANT'))
+  if (name === 'changeNames') after(() => announce('NAMES'))
   if (name === 'refund' || name === 'refundCard') after(() => announce('REFUNDED'))
   if (name === 'change') after(({ status }) => status === 'TICKETED' && announce('CHANGED'))
 })

@@ -4,19 +4,17 @@ import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter, type RouteLocationRaw } from 'vue-router'
 import type { Booking, BookingJourney, Ticket } from '@/api/types'
-import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
-import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
-import { actionsOf, ticketsAllowing, type ActionKind } from '@/features/itinerary/openTickets'
+import { isLive, ticketIdsOf } from '@/features/itinerary/bookingTickets'
+import { ticketsAllowing, type ActionKind } from '@/features/itinerary/openTickets'
 import { progressText } from '@/features/itinerary/progressText'
-import MapLink from '@/features/station/MapLink.vue'
-import { asItRuns } from '@/features/ticket/asItRuns'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import { firstOrder, ticketedOrders } from '@/features/trip/bookingSummary'
 import { directionOf } from '@/features/trip/directions'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
-import LegNews from './LegNews.vue'
+import JourneyTickets from './JourneyTickets.vue'
+import PassengerChanges from './PassengerChanges.vue'
 
 const ExtrasDialog = defineAsyncComponent(() => import('@/features/product/ExtrasDialog.vue'))
 const SeatDialog = defineAsyncComponent(() => import('@/features/change/SeatDialog.vue'))
@@ -60,21 +58,11 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
         </RouterLink>
       </div>
       <p v-if="progressText(journey)" class="font-medium text-rail-deep" data-progress>{{ progressText(journey) }}</p>
-      <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
-      <template v-for="leg in journey.legs.filter(({ state }) => state !== 'lost')" :key="leg.leg">
-        <LegNews :leg="leg" :is-open="countOf(refundable, leg.ticket_ids) > 0" />
-        <MapLink v-if="ticketsOf(booking, leg.ticket_ids).some(isLive)" :station="asItRuns(leg).from" class="mb-1" />
-        <TicketCard
-          v-for="ticket in ticketsOf(booking, leg.ticket_ids).filter(isLive)"
-          :key="ticket.ticket_id"
-          :ticket="ticket"
-          :actions="actionsOf(booking, ticket)"
-          @act="act($event, ticket)"
-        />
-      </template>
+      <JourneyTickets :booking="booking" :journey="journey" :refundable="refundable" @act="act" />
     </section>
-    <div v-if="refundable.length > 1" class="text-end">
-      <UiButton variant="danger" @click="refunding = refundable.map(({ ticket_id }) => ticket_id)">{{ $t('ticket.refundAll') }}</UiButton>
+    <div class="flex flex-wrap gap-3 empty:hidden">
+      <PassengerChanges :booking="booking" />
+      <UiButton v-if="refundable.length > 1" variant="danger" class="ms-auto" @click="refunding = refundable.map(({ ticket_id }) => ticket_id)">{{ $t('ticket.refundAll') }}</UiButton>
     </div>
     <details v-if="ended.length" :open="!booking.journeys.length">
       <summary class="cursor-pointer py-2.5 font-medium text-rail">{{ $t('ticket.ended', { count: ended.length }) }}</summary>

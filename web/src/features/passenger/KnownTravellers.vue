@@ -10,6 +10,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 import { defaultDocument } from './defaultDocument'
 import { isBlank, isSamePerson, personKey } from './passengerRules'
 import { typeName } from './passengerTypes'
+import { isProvisional } from './provisionalNames'
 
 // The account's saved passengers, as toggles.
 const { max } = defineProps<{ max: number }>()
@@ -19,6 +20,7 @@ const known = shallowRef<NewPassenger[]>()
 const { run: load, pending, problem } = useAsyncAction(async () => {
   const all = await api.travellers()
   known.value = all
+    .filter(({ name }) => !isProvisional(name))
     .map(({ name, document_type, document_number, type }) => ({ name, document_type: document_type ?? defaultDocument(), document_number, type }))
     .sort((one, other) => one.name.localeCompare(other.name))
 })

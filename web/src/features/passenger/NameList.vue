@@ -7,6 +7,7 @@ import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'
 import { isBlank } from './passengerRules'
+import { namesIn } from './provisionalNames'
 
 const { max } = defineProps<{ max: number }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
@@ -14,7 +15,7 @@ const passengers = defineModel<NewPassenger[]>({ required: true })
 const root = useTemplateRef<HTMLElement>('root')
 // Undefined while it is closed.
 const typed = ref<string>()
-const names = computed(() => typed.value?.split('\n').map((line) => line.replace(/\s+/g, ' ').trim()).filter(Boolean) ?? [])
+const names = computed(() => namesIn(typed.value ?? ''))
 const room = computed(() => max - passengers.value.filter((who) => !isBlank(who)).length)
 
 async function show(text: string | undefined): Promise<void> {

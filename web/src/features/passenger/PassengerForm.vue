@@ -13,7 +13,7 @@ import { documentTypes, needsDocument, passengerField, type PassengerErrors } fr
 import { hasOwnTypes, typeHint, typeName, typesOnSale } from './passengerTypes'
 
 // `problem` is the server's refusal of this passenger.
-const { errors = {}, problem, allowsInfants } = defineProps<{ n: number; heading?: string; removable?: boolean; errors?: PassengerErrors; problem?: Problem; allowsInfants?: boolean }>()
+const { errors = {}, problem, allowsInfants, hasFixedType } = defineProps<{ n: number; heading?: string; removable?: boolean; errors?: PassengerErrors; problem?: Problem; allowsInfants?: boolean; hasFixedType?: boolean }>()
 defineEmits<{ remove: [] }>()
 const passenger = defineModel<NewPassenger>({ required: true })
 
@@ -43,7 +43,7 @@ const showsDocument = computed(() => isNeeded.value || opened.value || documentN
 
 const refusedField = computed((): keyof PassengerErrors => {
   const refused = passengerField(problem?.field)?.name ?? ''
-  if (refused === 'type' || refused === 'on_lap') return 'type'
+  if (!hasFixedType && (refused === 'type' || refused === 'on_lap')) return 'type'
   return refused.startsWith('document') && showsDocument.value ? 'document_number' : 'name'
 })
 
@@ -67,7 +67,7 @@ async function openDocument(): Promise<void> {
     <div class="flex min-h-11 items-center">
       <h3 :id="headingId" class="me-auto font-semibold">
         {{ heading ?? $t('passenger.nth', { n }) }}
-        <span v-if="passenger.type === 'child' && documentsRequired()" class="font-normal text-muted">· {{ typeName(type) }}</span>
+        <span v-if="passenger.type === 'child' && documentsRequired() && !hasFixedType" class="font-normal text-muted">· {{ typeName(type) }}</span>
       </h3>
       <UiButton v-if="!showsDocument" variant="quiet" class="px-2! text-sm" @click="openDocument">{{ $t('passenger.addDocument') }}</UiButton>
       <button
@@ -81,9 +81,9 @@ async function openDocument(): Promise<void> {
       </button>
     </div>
     <!-- What must be typed comes first; the passenger type precedes the fields that it can make necessary. -->
-    <div ref="fields" class="grid gap-x-2 gap-y-4 sm:grid-cols-2 sm:gap-x-4" :class="{ 'side-by-side': !showsDocument }">
+    <div ref="fields" class="grid gap-x-2 gap-y-4 sm:gap-x-4" :class="{ 'side-by-side': !showsDocument && !hasFixedType, 'sm:grid-cols-2': !hasFixedType }">
       <UiTextField v-model="name" :label="$t('passenger.name')" :error="errorAt('name')" :autocomplete="`section-passenger${n} name`" />
-      <UiSelect v-if="!documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
+      <UiSelect v-if="!documentsRequired() && !hasFixedType" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
       <template v-if="showsDocument">
         <UiTextField
           v-model="documentNumber"
@@ -95,7 +95,7 @@ async function openDocument(): Promise<void> {
         />
         <UiSelect v-model="documentType" :label="$t('passenger.document')" :options="documents" />
       </template>
-      <UiSelect v-if="documentsRequired()" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
+      <UiSelect v-if="documentsRequired() && !hasFixedType" v-model="type" :label="$t('passenger.type')" :options="types" :hint="typeHint(type)" :error="errorAt('type')" />
     </div>
   </div>
 </template>

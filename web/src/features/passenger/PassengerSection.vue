@@ -1,20 +1,25 @@
 <script setup lang="ts">
-import { nextTick, useTemplateRef } from 'vue'
+import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import type { Problem } from '@/api/problem'
 import type { NewPassenger } from '@/api/types'
 import { blankPassenger } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import { documentsRequired } from './defaultDocument'
 import KnownTravellers from './KnownTravellers.vue'
 import NameList from './NameList.vue'
 import PassengerForm from './PassengerForm.vue'
-import { passengerField, type PassengerErrors } from './passengerRules'
+import { isBlank, passengerField, type PassengerErrors } from './passengerRules'
+import { provisionalName } from './provisionalNames'
 
 defineProps<{ max: number; errors: readonly PassengerErrors[]; problem?: Problem }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 const session = useSessionStore()
+const settings = useSettingsStore()
 const groupMin = 10
+// A family knows its names.
+const laterMin = 5
 const list = useTemplateRef('list')
 
 const set = (index: number, next: NewPassenger) =>
@@ -28,6 +33,16 @@ async function replaceAll(next: NewPassenger[], focusIndex: number): Promise<voi
 }
 const add = (): Promise<void> => replaceAll([...passengers.value, blankPassenger()], passengers.value.length)
 const remove = (index: number): Promise<void> => replaceAll(passengers.value.filter((_, at) => at !== index), Math.max(index - 1, 0))
+
+const offersLater = computed(() => settings.settings?.names_later && !documentsRequired() && passengers.value.length >= laterMin)
+const lacksFirstName = ref(false)
+
+function nameLater(): void {
+  const first = passengers.value[0]?.name.trim()
+  lacksFirstName.value = !first
+  if (first) passengers.value = passengers.value.map((who, index) => (isBlank(who) ? { ...who, name: provisionalName(first, index) } : who))
+  else list.value?.querySelector('input')?.focus()
+}
 </script>
 
 <template>
@@ -37,6 +52,10 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
       <NameList v-if="max >= groupMin && !documentsRequired()" v-model="passengers" :max="max" />
     </div>
     <p v-if="documentsRequired() || passengers.length === 1" class="text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
+    <div v-if="offersLater" class="my-2">
+      <UiButton v-if="passengers.some(isBlank)" @click="nameLater">{{ $t('names.later') }}</UiButton>
+      <p role="status" class="mt-1 text-sm" :class="lacksFirstName ? 'font-medium text-danger' : 'text-muted'">{{ $t(lacksFirstName ? 'names.firstNeeded' : 'names.laterHint') }}</p>
+    </div>
     <slot />
     <KnownTravellers v-if="session.signedIn" v-model="passengers" :max="max" class="my-3" />
     <div ref="list" class="divide-y divide-line">

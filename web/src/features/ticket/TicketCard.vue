@@ -12,8 +12,8 @@ import TicketProducts from '@/features/product/TicketProducts.vue'
 import ActionTerms from '@/features/terms/ActionTerms.vue'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
-import { translated } from '@/i18n/translations'
 import { asItRuns } from './asItRuns'
+import { boardingPointOf } from './boardingPoint'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
@@ -37,8 +37,8 @@ const className = computed(() => nameOf({ name: ticket.class_name, name_en: tick
 const days = computed(() =>
   now.value.departs_at && now.value.arrives_at ? dayShift(now.value.departs_at, now.value.arrives_at) : 0,
 )
+const boardingPoint = computed(() => boardingPointOf(ticket))
 // A passenger without a seat has none to choose, and an operator may sell no extras.
-const boardingPoint = computed(() => [ticket.from.address, translated(ticket.from.directions)].filter(Boolean).join(' · '))
 const kinds = computed(() => {
   const hasExtras = ticket.place !== 'lap' && (ticket.extras?.some(isSelectable) || sellsExtras())
   return (['seat', 'extras', 'change', 'refund'] as const).filter((kind) => (kind === 'seat' ? Boolean(ticket.seat) : kind !== 'extras' || hasExtras))

@@ -8,4 +8,6 @@ export function fetchBarcode({ ticket_id: id }: Ticket): Promise<string> {
   return api.ticketCode(id.slice(0, hyphen), Number(id.slice(hyphen + 1)))
 }
 
+export const fetchBoardingPass = (reference: string): Promise<string> => getText('/bookings/{reference}/boarding-pass.svg', { path: { reference } })
+
 export const fetchPassBarcode = (id: string): Promise<string> => getText('/orders/{id}/pass/aztec.svg', { path: { id } })

@@ -7,7 +7,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import FormField from '../../ui/FormField.vue'
-import type { DriverDeparture } from '../gate/api'
+import type { BoardingTicket, DriverDeparture } from '../gate/api'
 import CameraScanner from '../gate/CameraScanner.vue'
 import { signalVerdict, unlockSound } from '../gate/feedback'
 import { listedPass, type ListedPass } from '../gate/listedPass'
@@ -26,11 +26,11 @@ defineEmits<{ close: []; pass: [barcode: string] }>()
 
 const access = useAccessStore()
 const offline = useOfflineStore()
-const { scans, scan, admit } = useGate(() => run.departure_id, (verdict): void => signalVerdict(boardingPass.value ? { kind: 'unchecked', problem: networkProblem } : verdict, true), { onBoard: true })
+const { scans, scan, admit, board } = useGate(() => run.departure_id, (verdict): void => signalVerdict(boardingPass.value ? { kind: 'unchecked', problem: networkProblem } : verdict, true), { onBoard: true })
+const nameOf = ({ ticket_id }: BoardingTicket): string | undefined => run.passengers.find(({ ticket }) => ticket.ticket_id === ticket_id)?.name
 const name = computed(() => {
   const verdict = scans.value[0]?.verdict
-  const scanned = verdict?.kind === 'unchecked' ? undefined : verdict?.ticket
-  return run.passengers.find(({ ticket }) => ticket.ticket_id === scanned?.ticket_id)?.name
+  return verdict && 'ticket' in verdict && verdict.ticket ? nameOf(verdict.ticket) : undefined
 })
 
 const isUnreserved = computed((): boolean => {
@@ -79,7 +79,7 @@ onMounted(unlockSound)
           <UiButton v-if="mayTakePass" class="w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.other') }}</UiButton>
         </PassBoarding>
         <UiButton v-else-if="mayTakePass" variant="primary" class="min-h-14 w-full" @click="$emit('pass', scans[0]!.barcode)">{{ $t('c.driver.pass.use') }}</UiButton>
-        <VerdictPanel v-if="!boardingPass" :scan="scans[0]" @admit="admit(scans[0]!)" />
+        <VerdictPanel v-if="!boardingPass" :scan="scans[0]" :name-of="nameOf" @admit="admit(scans[0]!)" @board="board(scans[0]!, $event)" />
       </template>
       <form @submit.prevent="enter">
         <FormField v-model="typed" :label="$t('c.driver.typed.label')" :hint="$t('c.driver.typed.hint')" autocomplete="off" autocapitalize="off" spellcheck="false" />

@@ -38,7 +38,7 @@ const isPicking = ref(false)
 const typed = ref('')
 const field = useTemplateRef<HTMLInputElement>('field')
 
-const { scans, scan, admit } = useGate(() => served.value, (verdict) => signalVerdict(verdict, hasSound.value))
+const { scans, scan, admit, board } = useGate(() => served.value, (verdict) => signalVerdict(verdict, hasSound.value))
 const departure = useResource(
   async () => {
     await offline.ready
@@ -93,7 +93,7 @@ onMounted(() => window.matchMedia?.('(pointer: coarse)').matches || field.value?
     <div class="grid items-start gap-4 xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
       <div class="min-w-0 space-y-4">
         <CameraScanner v-if="usesCamera" @scan="scan" />
-        <VerdictPanel :scan="scans[0]" @admit="admit(scans[0]!)" />
+        <VerdictPanel :scan="scans[0]" @admit="admit(scans[0]!)" @board="board(scans[0]!, $event)" />
         <form @submit.prevent="enter">
           <UiField v-slot="{ id, describedBy }" :label="t('c.gate.barcode')" :hint="t('c.gate.barcodeHint')">
             <input

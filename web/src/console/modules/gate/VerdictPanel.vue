@@ -3,15 +3,17 @@
 import { computed } from 'vue'
 import { CircleCheck, CircleHelp, CircleX, ScanLine, WifiOff } from 'lucide-vue-next'
 import UiSpinner from '@/ui/UiSpinner.vue'
+import type { BoardingTicket } from './api'
+import PartyPanel from './PartyPanel.vue'
 import type { Scan } from './useGate'
 import { useGateText } from './useGateText'
 
-const { scan } = defineProps<{ scan?: Scan }>()
-defineEmits<{ admit: [] }>()
+const { scan } = defineProps<{ scan?: Scan; nameOf?: (ticket: BoardingTicket) => string | undefined }>()
+defineEmits<{ admit: []; board: [tickets: BoardingTicket[]] }>()
 
 const text = useGateText()
 const verdict = computed(() => scan?.verdict)
-const ticket = computed(() => (verdict.value?.kind === 'unchecked' ? undefined : verdict.value?.ticket))
+const ticket = computed(() => (verdict.value && 'ticket' in verdict.value ? verdict.value.ticket : undefined))
 const looks = {
   admit: { icon: CircleCheck, colours: 'bg-[#12683f] text-[#fff]' },
   refuse: { icon: CircleX, colours: 'bg-[#b3261e] text-[#fff]' },
@@ -27,6 +29,7 @@ const looks = {
       <ScanLine v-else class="size-12" aria-hidden="true" />
       {{ $t(scan ? 'c.gate.checking' : 'c.gate.ready') }}
     </div>
+    <PartyPanel v-else-if="verdict.kind === 'party'" :key="`party ${scan?.number}`" :party="verdict" :name-of="nameOf" @board="$emit('board', $event)" />
     <div v-else :key="scan?.number" class="flex flex-col overflow-hidden rounded-[10px]" :class="looks[verdict.kind].colours">
       <div class="grow space-y-2 p-4 text-xl sm:p-8 sm:text-3xl">
         <p class="flex flex-wrap items-center gap-x-3 text-4xl font-bold sm:text-7xl">

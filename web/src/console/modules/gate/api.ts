@@ -10,8 +10,9 @@ export type TicketKey = Schemas['TicketKeys']['keys'][number]
 
 export const gateApi = {
   checkIn: (scan: Schemas['CheckIn'], key: string) => post('/checkins', { body: scan, key }),
+  findParty: (scan: Schemas['PartyScan']) => post('/party-scans', { body: scan }),
   boarding: (id: string) => get('/admin/departures/{id}/boarding', { path: { id } }),
-  scanOnBoard: (id: string, barcode: string, key: string) => post('/admin/driver/departures/{id}/checkins', { path: { id }, body: { barcode }, key }),
+  scanOnBoard: (id: string, body: { barcode: string; ticket_id?: string }, key: string) => post('/admin/driver/departures/{id}/checkins', { path: { id }, body, key }),
   mark: (body: Schemas['BoardingMark'], key: string) => post('/admin/driver/boarding-marks', { body, key }),
   passRide: (id: string, body: PassRide, key: string) => post('/admin/driver/departures/{id}/pass-rides', { path: { id }, body, key }),
   driverDeparture: (id: string) => get('/admin/driver/departures/{id}', { path: { id } }),

@@ -18,6 +18,7 @@ let audio: AudioContext | undefined
 
 function signalOf(verdict: Verdict): Signal {
   if (verdict.kind === 'refuse') return signals.refuse
+  if (verdict.kind === 'party' && verdict.results) return verdict.results.every((each) => each.verdict?.kind === 'admit') ? signals.admit : signals.refuse
   if (verdict.kind !== 'admit') return signals.look
   const { passenger_type, proof, extras, test } = verdict.ticket
   return passenger_type === 'adult' && !proof && !extras && !test ? signals.admit : signals.look

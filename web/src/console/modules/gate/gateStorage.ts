@@ -46,7 +46,7 @@ export interface StoredScan {
   passStops?: { from: number; to: number }
   // Until the server has answered: a gate's scan, a driver's marks in order, or the ride of such a pass.
   unsent?:
-    | { barcode: string; key: string; marks?: never; ride?: never }
+    | { barcode: string; key: string; isBoardingPass?: boolean; marks?: never; ride?: never }
     | { driver: string | undefined; marks: Mark[]; barcode?: never; ride?: never }
     | { driver: string | undefined; ride: PassRide; key: string; barcode?: never; marks?: never }
   // The server's refusal, until someone dismisses it.

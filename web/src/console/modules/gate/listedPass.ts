@@ -2,14 +2,12 @@
 import type { Schemas } from '@/api/types'
 import type { DriverDeparture } from './api'
 import type { BoardingList, StoredScan } from './gateStorage'
-import type { PassClaims, TicketClaims } from './ticketSignature'
+import type { Claims } from './ticketSignature'
 import { judgeOffline, type GateState } from './verdict'
-
-type Claims = TicketClaims | PassClaims | undefined
 
 export type ListedPass = Schemas['ListedPass'] & Omit<Schemas['PassGroup'], 'passes'>
 
-export function listedPass(claims: Claims, run: DriverDeparture | undefined): ListedPass | undefined {
+export function listedPass(claims: Claims | undefined, run: DriverDeparture | undefined): ListedPass | undefined {
   if (!claims || !('passId' in claims)) return undefined
   for (const { passes, ...group } of run?.pass_boarding?.groups ?? []) {
     const pass = passes.find(({ pass_id }) => pass_id === claims.passId)
@@ -19,7 +17,7 @@ export function listedPass(claims: Claims, run: DriverDeparture | undefined): Li
 }
 
 // Whether the passenger can board without the server's verdict.
-export const isSettledByList = (claims: Claims, gate: GateState): boolean =>
+export const isSettledByList = (claims: Claims | undefined, gate: GateState): boolean =>
   judgeOffline(claims, gate).kind === 'admit' || listedPass(claims, gate.lists.find(({ departure }) => departure.id === gate.served)?.run) !== undefined
 
 // The id under which its ride is stored. It starts with the pass's order, as that of a ticket does.

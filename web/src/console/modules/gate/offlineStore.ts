@@ -170,7 +170,8 @@ export const useOfflineStore = defineStore('gate', () => {
     const request = scan.unsent!
     if (request.marks) return sendMarks(scan, request.marks)
     if (request.ride) return sendRide(scan, request.ride, request.key)
-    const conflict = await send((seen_at) => gateApi.checkIn({ barcode: request.barcode, seen_at, ticket_id: ticket.pass_id && ticket.ticket_id }, request.key), seenAt)
+    const ticket_id = ticket.pass_id || request.isBoardingPass ? ticket.ticket_id : undefined
+    const conflict = await send((seen_at) => gateApi.checkIn({ barcode: request.barcode, seen_at, ticket_id }, request.key), seenAt)
     // An unpaid change is soon paid or expires, and the ticket can be judged then.
     if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
   }

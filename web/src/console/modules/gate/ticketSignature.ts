@@ -24,15 +24,25 @@ export interface PassClaims {
   passId: string
 }
 
+// That of a boarding pass has only its booking's id. Staff add `ticketId` when they choose who boards.
+export interface PartyClaims {
+  bookingId: string
+  ticketId?: string
+}
+
+export type Claims = TicketClaims | PassClaims | PartyClaims
+
 const passMark = 255
+const boardingPassMark = 254
 const passengerTypes = ['adult', 'child', 'student', 'disabled'] as const
 const signatureBytes = 64
 const p256PointBytes = 65
 
-function readClaims(bytes: Uint8Array): TicketClaims | PassClaims {
+function readClaims(bytes: Uint8Array): Claims {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const hex = (offset: number) => view.getBigUint64(offset, true).toString(16).padStart(16, '0')
   if (view.getUint8(16) === passMark) return { passId: `${hex(0)}${hex(8)}` }
+  if (view.getUint8(16) === boardingPassMark) return { bookingId: `${hex(0)}${hex(8)}` }
   const day = new Date(view.getInt32(21, true) * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '')
   let at = 30
   const text = () => new TextDecoder().decode(bytes.subarray(at + 1, (at += 1 + view.getUint8(at))))
@@ -78,7 +88,7 @@ function openU2(barcode: string, key: Uint8Array): Uint8Array | undefined {
 }
 
 // Undefined unless one of the keys signed the barcode.
-export function verifyTicket(barcode: string, keys: readonly TicketKey[]): TicketClaims | PassClaims | undefined {
+export function verifyTicket(barcode: string, keys: readonly TicketKey[]): Claims | undefined {
   const format = barcode.startsWith('CP1') ? 'CP1' : 'U2'
   for (const key of keys.filter((each) => each.format === format)) {
     try {

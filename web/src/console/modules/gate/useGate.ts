@@ -4,14 +4,20 @@ import { newKey } from '@/api/key'
 import { ApiError, asProblem, networkProblem } from '@/api/problem'
 import { gateApi, type BoardingTicket } from './api'
 import { isSettledByList } from './listedPass'
+import { driverList } from './listSources'
 import { isRefusal, useOfflineStore, wasReached } from './offlineStore'
-import { verifyTicket } from './ticketSignature'
-import { judgeOffline, listedTicketOf, refusal, reservationOf, type Verdict } from './verdict'
+import { verifyTicket, type Claims, type PartyClaims } from './ticketSignature'
+import { judgeOffline, judgeParty, listedTicketOf, partyVerdict, refusal, reservationOf, type TicketVerdict, type Verdict } from './verdict'
 
-export interface Scan {
-  number: number
+interface CheckIn {
   barcode: string
   key: string
+  // With a boarding pass: who boards.
+  ticketId?: string
+}
+
+export interface Scan extends CheckIn {
+  number: number
   // Absent while it is being checked.
   verdict?: Verdict
 }
@@ -23,8 +29,10 @@ const barcodeMax = 1024
 const serverTimeoutMs = 3000
 // And at the door of a bus no longer than this, if the list can decide.
 const onBoardTimeoutMs = 1000
+// As many requests as a browser sends at once, so that none waits out its time in a queue.
+const partyBatch = 6
 
-const failure = (code: string): Verdict => ({ kind: 'unchecked', problem: { ...networkProblem, code } })
+const failure = (code: string): TicketVerdict => ({ kind: 'unchecked', problem: { ...networkProblem, code } })
 
 // Checks tickets with the server, or against the downloaded lists when it cannot be reached. The next
 // passenger does not wait for the verdict before. `served` is the gate's departure, if it has only one.
@@ -34,7 +42,11 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   const scans = shallowRef<Scan[]>([])
   let count = 0
 
-  const claimsOf = (barcode: string) => verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
+  function claimsOf({ barcode, ticketId }: CheckIn): Claims | undefined {
+    const claims = verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
+    return claims && 'bookingId' in claims ? { ...claims, ticketId } : claims
+  }
+
   const admissionOf = ({ ticket_id }: BoardingTicket) => offline.admitted.find(({ ticket }) => ticket.ticket_id === ticket_id)
 
   // The lists are without the check-ins that were undone since their download.
@@ -45,23 +57,20 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   }
 
   // The barcode of a pass is the same for every ride, so its scans are compared by their reservations.
-  function unsentScanOf(barcode: string) {
-    const claims = offline.unsent.length > 0 ? claimsOf(barcode) : undefined
-    if (!claims) return offline.unsent.find(({ unsent }) => unsent?.barcode === barcode)
-    const ticketId = 'passId' in claims ? reservationOf(claims, state())?.ticket_id : (listedTicketOf(claims, state())?.ticket_id ?? claims.ticketId)
+  function unsentScanOf(scan: CheckIn) {
+    const claims = offline.unsent.length > 0 ? claimsOf(scan) : undefined
+    if (!claims && !scan.ticketId) return offline.unsent.find(({ unsent }) => unsent?.barcode === scan.barcode)
+    const ticketId = !claims || 'bookingId' in claims ? scan.ticketId : 'passId' in claims ? reservationOf(claims, state())?.ticket_id : (listedTicketOf(claims, state())?.ticket_id ?? claims.ticketId)
     return offline.unsent.find(({ ticket }) => ticket.ticket_id === ticketId)
   }
 
-  async function askServer({ barcode, key }: Scan): Promise<Verdict> {
-    const request = onBoard ? gateApi.scanOnBoard(served()!, barcode, key) : gateApi.checkIn({ barcode, departure_id: served() }, key)
-    const waitMs = onBoard && isSettledByList(claimsOf(barcode), state()) ? onBoardTimeoutMs : serverTimeoutMs
+  // The verdict on the server's response. With a list at hand, it waits only `waitMs` for it.
+  async function ask<Response, Result>(request: Promise<Response>, waitMs: number, verdictOf: (response: Response) => Result | Promise<Result>): Promise<Result | TicketVerdict> {
     const timeout = async () => promiseTimeout(waitMs).then(() => Promise.reject(new ApiError(networkProblem)))
     try {
-      const ticket = await (offline.lists.length > 0 ? Promise.race([request, timeout()]) : request)
+      const response = await (offline.lists.length > 0 ? Promise.race([request, timeout()]) : request)
       offline.isOnline = true
-      // So that a repeat is caught if the network goes next. The check-in itself is safe on the server.
-      if (offline.lists.length > 0) await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString() }).catch(() => undefined)
-      return { kind: 'admit', ticket }
+      return await verdictOf(response)
     } catch (error) {
       const problem = asProblem(error)
       offline.isOnline = wasReached(problem)
@@ -71,11 +80,32 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     }
   }
 
+  function askServer(scan: CheckIn): Promise<TicketVerdict> {
+    const body = { barcode: scan.barcode, ticket_id: scan.ticketId }
+    const request = onBoard ? gateApi.scanOnBoard(served()!, body, scan.key) : gateApi.checkIn({ ...body, departure_id: served() }, scan.key)
+    return ask(request, onBoard && isSettledByList(claimsOf(scan), state()) ? onBoardTimeoutMs : serverTimeoutMs, async (ticket): Promise<TicketVerdict> => {
+      // So that a repeat is caught if the network goes next. The check-in itself is safe on the server.
+      if (offline.lists.length > 0) await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString() }).catch(() => undefined)
+      return { kind: 'admit', ticket }
+    })
+  }
+
+  // A driver needs the names, which only the list has. `claims` are absent on a gate that has no list, and so no keys.
+  async function findParty({ barcode }: CheckIn, claims?: PartyClaims): Promise<Verdict> {
+    if (claims && !offline.isOnline) return judgeParty(claims, state())
+    const verdict =
+      onBoard && claims
+        ? await ask(offline.download(served()!, { source: driverList }), judgeParty(claims, state()).kind === 'party' ? onBoardTimeoutMs : serverTimeoutMs, () => judgeParty(claims, state()))
+        : await ask(gateApi.findParty({ barcode, departure_id: served() }), serverTimeoutMs, ({ tickets }) => partyVerdict(tickets, { ...state(), scans: offline.unsent.filter((scan) => !scan.state) }))
+    if (verdict.kind === 'unchecked' && claims && !offline.isOnline) return judgeParty(claims, state())
+    return verdict.kind === 'refuse' ? { ...verdict, listedAt: undefined } : verdict
+  }
+
   // The passenger is admitted only once the scan is stored.
-  async function admitOffline({ barcode, key }: Scan, ticket: BoardingTicket): Promise<Verdict> {
+  async function admitOffline({ barcode, key, ticketId }: CheckIn, ticket: BoardingTicket): Promise<TicketVerdict> {
     if (offline.unsent.length >= unsentMax) return failure('scan_not_saved')
     try {
-      const earlier = onBoard ? admissionOf(ticket) : await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString(), unsent: { barcode, key } })
+      const earlier = onBoard ? admissionOf(ticket) : await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString(), unsent: { barcode, key, ...(ticketId && { isBoardingPass: true }) } })
       if (onBoard && !earlier) await offline.mark(ticket, 'check_in', key)
       return earlier ? refusal('already_checked_in', ticket, earlier.seenAt) : { kind: 'admit', ticket, offline: true }
     } catch {
@@ -83,23 +113,30 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     }
   }
 
-  async function judgeLocally(scan: Scan): Promise<Verdict> {
-    const verdict = judgeOffline(claimsOf(scan.barcode), state())
+  async function judgeLocally(scan: CheckIn): Promise<TicketVerdict> {
+    const verdict = judgeOffline(claimsOf(scan), state())
     if (verdict.kind === 'admit') return admitOffline(scan, verdict.ticket)
     const earlier = verdict.kind === 'check' && admissionOf(verdict.ticket)
     return earlier ? refusal('already_checked_in', earlier.ticket, earlier.seenAt) : verdict
   }
 
-  async function judge(scan: Scan): Promise<Verdict> {
-    if (scan.barcode.length > barcodeMax) return refusal('ticket_invalid')
-    await offline.ready
+  async function checkIn(scan: CheckIn): Promise<TicketVerdict> {
     // The server does not know of these yet, and would admit the ticket again, or refuse one whose check-in was undone.
-    const earlier = unsentScanOf(scan.barcode)
+    const earlier = unsentScanOf(scan)
     if (earlier) return earlier.state ? judgeLocally(scan) : refusal('already_checked_in', earlier.ticket, earlier.seenAt)
     const hasLists = offline.lists.length > 0
     if (hasLists && !offline.isOnline) return judgeLocally(scan)
     const verdict = await askServer(scan)
     return verdict.kind === 'unchecked' && hasLists && !offline.isOnline ? judgeLocally(scan) : verdict
+  }
+
+  async function judge(scan: Scan): Promise<Verdict> {
+    if (scan.barcode.length > barcodeMax) return refusal('ticket_invalid')
+    await offline.ready
+    const claims = claimsOf(scan)
+    if (claims && 'bookingId' in claims) return findParty(scan, claims)
+    const verdict = await checkIn(scan)
+    return verdict.kind === 'refuse' && verdict.problem.code === 'choose_passengers' ? findParty(scan) : verdict
   }
 
   function finish(scan: Scan, verdict: Verdict) {
@@ -124,5 +161,19 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     finish(scan, await admitOffline(scan, ticket))
   }
 
-  return { scans, scan, admit }
+  // Each is judged like a single ticket.
+  async function board(scan: Scan, chosen: readonly BoardingTicket[]) {
+    const party = scan.verdict
+    if (party?.kind !== 'party' || party.results) return
+    const verdicts: TicketVerdict[] = []
+    const progress = (): Verdict => ({ ...party, results: chosen.map((ticket, index) => ({ ticket, verdict: verdicts[index] })) })
+    while (verdicts.length < chosen.length) {
+      scan.verdict = progress()
+      const batch = chosen.slice(verdicts.length, verdicts.length + partyBatch)
+      verdicts.push(...(await Promise.all(batch.map(({ ticket_id }) => checkIn({ barcode: scan.barcode, key: newKey(), ticketId: ticket_id })))))
+    }
+    finish(scan, progress())
+  }
+
+  return { scans, scan, admit, board }
 }

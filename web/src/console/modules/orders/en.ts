@@ -81,7 +81,7 @@ export default {
       not_running: 'Reported as cancelled or not stopping', running_again: 'Running again',
       payout: 'Refund paid out', payout_failed: 'Refund failed', external_refund: 'Refunded at the provider', dispute_opened: 'Dispute open',
       dispute_lost: 'Dispute lost', reversal_cancelled: 'Dispute or external refund reversed', confirmation_resent: 'Confirmation resent',
-      name_corrected: 'Name corrected', email_corrected: 'Email address corrected', message_sent: 'Message to passengers',
+      infant_added: 'Infant added', name_corrected: 'Name corrected', email_corrected: 'Email address corrected', message_sent: 'Message to passengers',
       check_in_refused: 'Boarded, but the ticket was no longer valid when the check-in arrived',
       card_ordered: 'Ordered', card_refunded: 'Refunded', voucher_redeemed: 'Voucher redeemed', discount_returned: 'Withheld discount refunded',
       voided: 'Sale voided', fee_returned: 'Fee given back', compensated: 'Delay compensated',

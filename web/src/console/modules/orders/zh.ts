@@ -79,7 +79,7 @@ export default {
       not_running: '停运或不停靠', running_again: '恢复运行',
       payout: '退款已付', payout_failed: '退款失败', external_refund: '在支付平台直接退款', dispute_opened: '支付争议处理中',
       dispute_lost: '支付争议败诉', reversal_cancelled: '争议或外部退款已撤销', confirmation_resent: '重发确认邮件',
-      name_corrected: '更正姓名', email_corrected: '更正邮箱', message_sent: '乘客通知',
+      infant_added: '添加怀抱儿童', name_corrected: '更正姓名', email_corrected: '更正邮箱', message_sent: '乘客通知',
       check_in_refused: '已上车，但检票记录上传时车票已失效',
       card_ordered: '已下单', card_refunded: '退款', voucher_redeemed: '代金券抵扣', discount_returned: '退还此前扣回的优惠',
       voided: '已作废', fee_returned: '退还手续费', compensated: '晚点补偿',

@@ -40,7 +40,7 @@ export default {
       train_cancelled: 'Departure cancelled', schedule_changed: 'Schedule change', train_delayed: 'Delay', platform_changed: 'Platform change',
       connection_missed: 'Missed connection', report: 'Report', staff_invitation: 'Staff invitation', agency_notice: 'Agency notification', order_link: 'Booking link',
       not_running: 'Cancelled or not stopping', running_again: 'Running again', departure_message: 'Message to passengers',
-      compensation_due: 'Compensation due', monthly_invoice: 'Monthly invoice', sms_code: 'SMS code',
+      compensation_due: 'Compensation due', monthly_invoice: 'Monthly invoice', sms_code: 'SMS code', departure_reminder: 'Reminder',
       email_changed: 'Email address changed', booking_email_changed: 'Booking’s email address changed', refund_failed: 'Refund failed',
     },
   },

@@ -1,0 +1,92 @@
+#include "sales/booking/after_sale/added_infant.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "sales/booking/after_sale/check_children.h"
+#include "sales/booking/orders/booking_orders.h"
+#include "sales/booking/orders/check_passengers.h"
+#include "sales/command/refusals.h"
+#include "sales/offer/party.h"
+#include "sales/offer/passenger_rules.h"
+#include "sales/offer/sale_terms.h"
+
+namespace chepiao {
+namespace {
+
+// Of the booking, on that departure.
+std::size_t passengers_aboard(book const& b, std::uint32_t slot, departure_id departure) {
+  auto people = std::set<document_hash>{};
+  for (auto const each : booking_slots(b, slot)) {
+    auto const& o = b.order(each);
+    auto const gone = b.refunded(each);
+    for (auto i = std::size_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
+      auto const& t = b.ticket(o, i);
+      if (!gone.has(i) && b.departure(t).id == departure) people.insert(t.document);
+    }
+  }
+  return people.size();
+}
+
+held_ticket lap_ticket(selling_rules const& rules,
+                       passenger_ref const& infant,
+                       held_ticket const& adult,
+                       stretch stops) {
+  auto offer = shared_offer{offer_of_type(rules, infant)};
+  offer.edit().product = adult.offer->product;
+  offer.edit().is_outside_contingent = true;
+  return {.passenger = infant.passenger,
+          .document = infant.document,
+          .type = infant.type,
+          .leg = adult.leg,
+          .departure = adult.departure,
+          .place_class = adult.place_class,
+          .from = stops.from,
+          .to = stops.to,
+          .coach = {},
+          .label = {},
+          .place = ticket_place::lap,
+          .boards_after = adult.boards_after,
+          .rules = adult.rules,
+          .marks = adult.marks,
+          .offer = std::move(offer)};
+}
+
+}  // namespace
+
+result<std::vector<held_ticket>> infant_tickets(book const& b,
+                                                sale const& s,
+                                                passenger_ref infant,
+                                                ticket_set const& replaced,
+                                                std::span<held_ticket const> reissued,
+                                                std::span<leg_place const> places) {
+  auto const is_of_one_adult = [&](held_ticket const& t) {
+    return t.type != passenger_type::child && t.document == reissued.front().document;
+  };
+  if (!std::ranges::all_of(reissued, is_of_one_adult)) {
+    return refuse(refusal_code::invalid_field, "ticket_ids");
+  }
+  infant.on_lap = true;
+  auto party = std::array{std::move(infant), passenger_ref{}};
+  TRY(resolve_types(s.rules.prices, std::span{party}.first(1)));
+  TRY(assign_laps(party));
+
+  auto out = std::vector<held_ticket>{};
+  auto legs = std::vector<leg_place>{};
+  for (auto i = std::size_t{0}; i < reissued.size(); ++i) {
+    if (reissued[i].from != places[i].stops.from) continue;  // a later part of its leg
+    auto const aboard = passengers_aboard(b, b.slot_of(replaced.front().order), places[i].id);
+    TRY(check_party_size(s.rules.limits, aboard + 1));
+    legs.push_back(places[i]);
+    out.push_back(lap_ticket(s.rules, party[0], reissued[i], places[i].stops));
+  }
+  TRY(check_passengers(b, s, std::span{party}.first(1), legs, overlooked_tickets{}));
+  auto all = std::vector<held_ticket>(reissued.begin(), reissued.end());
+  all.insert(all.end(), out.begin(), out.end());
+  TRY(check_children_left(b, s.rules, {replaced, all}));
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+// The tickets of one journey. A party that has a boarding pass sees that, and the single tickets only on request.
+import { computed, ref } from 'vue'
+import type { Booking, BookingJourney, JourneyLeg, Ticket } from '@/api/types'
+import { isLive, ticketIdsOf, ticketsOf } from '@/features/itinerary/bookingTickets'
+import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
+import { actionsOf, type ActionKind } from '@/features/itinerary/openTickets'
+import MapLink from '@/features/station/MapLink.vue'
+import BoardingPass from '@/features/ticket/BoardingPass.vue'
+import TicketCard from '@/features/ticket/TicketCard.vue'
+import UiButton from '@/ui/UiButton.vue'
+import UiChevron from '@/ui/UiChevron.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import LegNews from './LegNews.vue'
+import { useBookingFile } from './useBookingFile'
+
+const { booking, journey, refundable } = defineProps<{ booking: Booking; journey: BookingJourney; refundable: Ticket[] }>()
+defineEmits<{ act: [kind: ActionKind, ticket: Ticket] }>()
+
+const liveTickets = (ids: string[]): Ticket[] => ticketsOf(booking, ids).filter(isLive)
+const hasPass = computed(() => booking.boarding_pass && liveTickets(ticketIdsOf(journey)).some(({ status }) => status === 'TICKETED'))
+const legs = computed(() => journey.legs.filter(({ state }) => state !== 'lost'))
+const isOpen = ({ ticket_ids }: JourneyLeg): boolean => refundable.some(({ ticket_id }) => ticket_ids.includes(ticket_id))
+// By the position in the journey, since a change gives the tickets new ids.
+const opened = ref<number>()
+const { save, pending, problem } = useBookingFile(() => booking)
+</script>
+
+<template>
+  <template v-if="hasPass">
+    <LegNews v-for="leg in legs" :key="leg.leg" :leg="leg" :is-open="isOpen(leg)" />
+    <BoardingPass :booking="booking" :journey="journey" />
+    <div class="card px-4 py-1 sm:px-5" data-single-tickets>
+      <h3 class="pt-2 font-semibold">{{ $t('boardingPass.singles') }}</h3>
+      <p class="text-sm text-muted">{{ $t('boardingPass.singlesHint') }}</p>
+      <div v-for="({ name, ticket_ids }, index) in journey.passengers" :key="index" class="border-line not-last:border-b">
+        <button type="button" :aria-expanded="opened === index" class="flex min-h-11 w-full items-center justify-between gap-3 text-start" @click="opened = opened === index ? undefined : index">
+          <bdi class="min-w-0 wrap-anywhere">{{ name }}</bdi>
+          <UiChevron :up="opened === index" class="shrink-0 text-rail" />
+        </button>
+        <div v-if="opened === index" class="space-y-3 pb-3">
+          <TicketCard v-for="ticket in liveTickets(ticket_ids)" :key="ticket.ticket_id" :ticket="ticket" :actions="actionsOf(booking, ticket)" @act="$emit('act', $event, ticket)" />
+          <UiButton :pending="pending" @click="save('tickets.pdf', ticket_ids[0])">{{ $t('boardingPass.share') }}</UiButton>
+          <UiProblem :problem="problem" />
+        </div>
+      </div>
+    </div>
+  </template>
+  <template v-else>
+    <JourneyItinerary v-if="journey.legs.length > 1 || journey.status === 'cancelled'" :journey="journey" class="card p-4 sm:px-5" />
+    <template v-for="leg in legs" :key="leg.leg">
+      <LegNews :leg="leg" :is-open="isOpen(leg)" />
+      <MapLink v-if="liveTickets(leg.ticket_ids).length" :station="leg.from" class="mb-1" />
+      <TicketCard v-for="ticket in liveTickets(leg.ticket_ids)" :key="ticket.ticket_id" :ticket="ticket" :actions="actionsOf(booking, ticket)" @act="$emit('act', $event, ticket)" />
+    </template>
+  </template>
+</template>
