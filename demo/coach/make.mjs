@@ -17,6 +17,13 @@ const stations = [
   ['LJU', '卢布尔雅那', 'Ljubljana', 'lubueryana', 'lbeyn', '', 46.06, 14.51],
 ]
 
+// The address and the directions of the busiest stops.
+const boardingPoints = {
+  MUC: ['Arnulfstraße 21', 'Central coach station, bay 4'],
+  NUE: ['Käte-Strobel-Straße 4', 'Central coach station, bay 2'],
+  VIE: ['Erdbergstraße 200A', 'Below the footbridge to the underground'],
+}
+
 // Each stop is [station, km]. Coaches leave both ends at the times given.
 const lines = [
   { number: 100, stops: [['MUC', 0], ['SZG', 145], ['LNZ', 280], ['VIE', 465]], times: ['06:30', '09:30', '13:30', '17:30', '22:30'] },
@@ -43,6 +50,6 @@ const runs = lines.flatMap(({ number, stops, times }) =>
 )
 const write = (name, header, rows) => writeFileSync(new URL(name, import.meta.url), [header, ...rows].map((row) => `${row}\n`).join(''))
 
-write('stations.csv', 'code,name,name_en,pinyin,initials,other_names,lat,lon', stations)
+write('stations.csv', 'code,name,name_en,pinyin,initials,other_names,lat,lon,address,directions', stations.map((row) => [...row, ...(boardingPoints[row[0]] ?? ['', '']).map((text) => text && `"${text}"`)]))
 write('services.csv', 'key,numbers,kind,formation,days', runs.map(({ key }) => [key, key, 'bus', 'coach49', 'daily']))
 write('stops.csv', 'key,sequence,station,arrive,depart,km', runs.flatMap(({ key, way, time }) => callsOf(key, way, time)))

@@ -1,6 +1,7 @@
 // What the walks have exercised: which features met in one booking, and how often each exemption was needed.
 import { extras, fares, promoCodes } from './company.mjs'
 import { exemptions } from './exemptions.mjs'
+import { phoneOf } from './stage.mjs'
 
 const hasTicket = (test) => (booking) => booking.tickets.some(test)
 const hasDiscount = (kind) => ({ view }) => view.orders.some(({ tickets }) => tickets.some((ticket) => ticket.discounts?.some((each) => each.kind === kind)))
@@ -18,6 +19,7 @@ const features = [
   ...named('', ['group', 'return'], hasDiscount),
   ['school', ({ billed }) => billed > 0],
   ['guest', ({ isGuest }) => isGuest],
+  ['phone', ({ owner }) => Boolean(phoneOf(owner))],
   ['connection', ({ view }) => view.journeys.some(({ legs }) => legs.length > 1)],
 ]
 const recordedOperations = [

@@ -11,6 +11,7 @@ import { partyJobChecks } from './party-jobs.mjs'
 import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
 import { limitOf, usedToday } from './staff.mjs'
+import { translatedStop } from './stage.mjs'
 import { isHeld, overlaps, stopIndex } from './tally.mjs'
 import { isSameRide } from './world.mjs'
 
@@ -456,6 +457,7 @@ const decisionsStay = {
     check: ({ rosters }) => first(rosters, ({ run, drivers }) => differs(`rows of ${runOf(run)}`, rosters.filter((row) => runOf(row.run) === runOf(run)).length, 1)
       || differs(`drivers of ${runOf(run)}`, drivers, driversOf(run.service))),
   },
+  'a translation outlasts a catalog version': { needs: 'translated', check: ({ translated }) => differs('found', translated[0]?.code, translatedStop.code) },
   'a repeated request changes nothing': { needs: 'repeated', eachBooking: (event) => differs('order', ...event.repeated) || isChanged(event) },
   'a repeated import adds nothing': {
     needs: 'importedAgain',

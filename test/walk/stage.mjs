@@ -11,6 +11,7 @@ import { Client } from '../drill/client.mjs'
 import { compileProtos, GrpcClient } from '../drill/grpc-client.mjs'
 import { newFolder, program, removeFolder, Server } from '../drill/server.mjs'
 import { WireClient } from '../drill/wire-client.mjs'
+import { SmsProviders } from '../sms/providers.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
 import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, invoiceSettings, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
@@ -28,6 +29,10 @@ export const password = 'drill-password-1'
 export const recoveryKey = '0123456789abcdef0123456789abcdef'
 /** Services leave on multiples of five minutes. The clock stays between those, so a run does not depend on its speed. */
 export const startTime = epoch + 6 * hour + minute
+
+/** Every third guest has a mobile number instead of an email address. @param {string} name */
+export const phoneOf = (name) => (/^guest\d+$/.test(name) && name.slice(5) % 3 === 0 ? `+491511${name.slice(5).padStart(7, '0')}` : undefined)
+export const translatedStop = { code: 'ALD', source: 'Stop ALD', text: 'Haltestelle Altdorf' }
 
 /** An answer that says no, with its stable code. */
 export class Refusal extends Error {
@@ -53,6 +58,7 @@ export class Stage {
   copy = join(this.folder, 'copy')
   mailbox = new Mailbox(join(this.folder, 'mail'))
   provider = new Provider()
+  sms = new SmsProviders()
   realtime = new RealtimeSource()
   tokens = new Map()
   /** By service: what its departure ids begin with. */
@@ -80,6 +86,8 @@ export class Stage {
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
     await this.call('finance', 'PUT', 'admin/compensation/scheme', compensationScheme)
     await this.call('boss', 'PATCH', 'admin/catalog/settings', { values: invoiceSettings })
+    await this.call('boss', 'PUT', 'admin/connections/sms', { values: { ...(await this.sms.start()).settings('twilio'), countries: 'DE' } })
+    await this.call('boss', 'PUT', 'admin/translations/de', { source: translatedStop.source, text: translatedStop.text })
     this.schoolNumber = (await this.call('finance', 'POST', 'admin/billing-accounts', schoolTerms)).number
     const { accounts } = await this.call('finance', 'GET', 'admin/accounting/chart')
     this.accountNumbers = Object.fromEntries(accounts.map(({ role, default_number: number }) => [role, number]))
@@ -126,6 +134,8 @@ export class Stage {
     cpSync(`${this.data}-template`, this.data, { recursive: true })
     this.tokens = new Map(this.firstTokens)
     this.provider.payments.clear()
+    this.sms.sent = []
+    this.sms.requests = []
     await this.restartAt(startTime)
   }
 
@@ -178,6 +188,7 @@ export class Stage {
     if (this.server?.process?.kill('SIGKILL')) removeClockFiles(this.server.process.pid)
     this.http?.close()
     this.grpc?.close()
+    this.sms.server?.close()
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
@@ -197,7 +208,7 @@ export class Stage {
   /** Signs in when there is no session, or it is about to end. A name that begins with "guest" checks out as one. */
   async token(name) {
     if (!this.hasSession(name)) {
-      const request = name.startsWith('guest') ? ['guest-sessions', { email: `${name}@example.org` }] : ['sessions', { username: name, password }]
+      const request = name.startsWith('guest') ? ['guest-sessions', phoneOf(name) ? { phone: phoneOf(name) } : { email: `${name}@example.org` }] : ['sessions', { username: name, password }]
       const session = await this.call(null, 'POST', ...request)
       this.tokens.set(name, { token: session.token, endsAt: Date.parse(session.expires_at) })
     }

@@ -1,7 +1,7 @@
 // Operations that make a catalog version: imports, the operator's own edits, and shifted and extra departures.
 import { clockTime, dateOf, disguises, driversOf, epoch, day as dayLength, extraService, feedServices, minute, rateOf, seatClass, services } from '../company.mjs'
 import { parseRide, runOf } from '../notation.mjs'
-import { until } from '../stage.mjs'
+import { translatedStop, until } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 import { bookedRide, someDay } from './choices.mjs'
 import { listings } from './reading.mjs'
@@ -85,7 +85,8 @@ export async function adopt(world, edition, byOperator) {
   const rides = days.flatMap((day) => probes.map(([from, to]) => ({ from, to, day })))
   const timetable = await Promise.all(rides.map(async (ride) => ({ ride, listing: await listings.shop(world, ride) })))
   await world.readAll(world.open)
-  return { everywhere: true, keepsSales: true, byOperator, timetable, rosters }
+  const { stations: translated } = await world.call(null, 'GET', `stations?q=${encodeURIComponent(translatedStop.text)}`)
+  return { everywhere: true, keepsSales: true, byOperator, timetable, rosters, translated }
 }
 
 export const canAdd = (tally, run) => !tally.exists(run) && run.day <= tally.today + horizon && canRetime(tally, run, 0)

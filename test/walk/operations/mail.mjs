@@ -1,7 +1,7 @@
-// The operation in which buyers read their emails.
+// The operation in which buyers read their emails and text messages.
 import { minute } from '../company.mjs'
 import { rideText } from '../notation.mjs'
-import { customers, until } from '../stage.mjs'
+import { customers, phoneOf, until } from '../stage.mjs'
 
 // Nobody is told that a delay has moved by less than 15 minutes, and of the walk's delays only 15 and 25 are so close.
 const untoldMinutes = { 15: [10], 25: [-10] }
@@ -9,6 +9,8 @@ const clockTime = (time) => new Date(time + 8 * 60 * minute).toISOString().slice
 
 /** What a buyer who knows a booking only from its emails has wrong. */
 function misbelief({ tally, stage }, booking) {
+  // A text message has only the news and a link.
+  if (phoneOf(booking.owner)) return !stage.sms.to(phoneOf(booking.owner)).some(({ text }) => text.includes(booking.view.reference) && text.includes('#token=')) && 'no text message leads to the booking'
   const emails = stage.mailbox.about(booking)
   if (!emails.some(({ hasPdf }) => hasPdf)) return 'no email has the tickets'
   // The offer of compensation speaks only of journeys that are over.

@@ -59,6 +59,11 @@ function faresOn(leg: NewLeg): FareOffer[] {
 watch(() => choices.some((leg) => faresOn(leg).length), (hasFares) => hasFares && void catalog.load(), { immediate: true })
 // Until one is selected, the server keeps each ticket's fare if it can. The quote names that of the first train.
 const quotedFare = computed(() => quote.value && (quote.value.tickets.find((line) => line.new_product)?.new_product?.code ?? 'standard'))
+// A later train keeps the fare that all tickets have, if it has room for the party.
+function expectedFare(leg: NewLeg, index: number): string | undefined {
+  const isKept = ({ code, available = Infinity }: FareOffer): boolean => available >= seatCount && tickets.every(({ place, product }) => place === 'lap' || (product?.code ?? 'standard') === code)
+  return index ? faresOn(leg).find(isKept)?.code : quotedFare.value
+}
 
 const seatFee = useLoad(async (signal) => {
   return choices[0] && !tickets.every(hasChosenSeat) && sellsExtras() ? seatFeeIn(await extrasOn(choices[0], choices[0].class, signal))?.price : undefined
@@ -87,7 +92,7 @@ async function submit(): Promise<void> {
         <p v-else-if="leg.classes[0]" class="text-sm text-muted">{{ className(leg.classes[0]) }}</p>
         <FarePicker
           v-if="catalog.catalog && faresOn(leg).length"
-          :model-value="leg.product || (!index && quotedFare) || ''"
+          :model-value="leg.product || expectedFare(leg, index) || ''"
           :offers="faresOn(leg)"
           :products="catalog.products"
           :passengers="seatCount"
