@@ -281,6 +281,19 @@ operations:
       201: {description: "The new order, and the cash to hand over.", schema: CounterResult}
     errors: *errors
 
+  addAnyInfant:
+    route: POST /api/v1/admin/counter/orders/{id}/infants
+    summary: Add a lap infant to any order
+    description: By the rules of the buyer's own request.
+    permission: {zh: 为任何订单添加怀抱儿童, en: Add a lap infant to any order, roles: [clerk]}
+    priority: money
+    audit: status_only
+    parameters: [OrderId, IdempotencyKey]
+    body: NewInfant
+    responses:
+      201: {description: The new order., schema: CounterResult}
+    errors: *errors
+
   payOutCash:
     route: POST /api/v1/admin/counter/orders/{id}/payouts
     summary: Pay out the cash that is due back for an order

@@ -133,7 +133,7 @@ async function firstMonth(check, operator, school) {
   const fares = 2 * price + fee + (price - 5000) + longer.due.amount
   check('the account owes all of it', (await school.owes()) === passPrice + fares, await school.owes())
   check('a month that is not over gets no invoice', (await school.issue()).length === 0)
-  return { pass, kept, refundedLater, fares, cash: inCash.total.amount + invoiced.total.amount }
+  return { pass, kept, refundedLater, withVoucher, fares, cash: inCash.total.amount + invoiced.total.amount }
 }
 
 async function notReceived(check, operator, shift, cash) {
@@ -146,15 +146,16 @@ async function notReceived(check, operator, shift, cash) {
   check('sales on account are a method of their own', methods.includes('on_account') && !methods.includes('agency_prepaid'), methods)
 }
 
-async function firstInvoice(check, operator, inbox, school, { month, pass, kept, refundedLater, fares }) {
+async function firstInvoice(check, operator, inbox, school, { month, pass, kept, refundedLater, withVoucher, fares }) {
   const credited = (await refund(operator, refundedLater)).order.refunded.amount
+  await operator.must('head', 'POST', `admin/counter/orders/${withVoucher.order_id}/infants`, { ticket_ids: [withVoucher.tickets[0].ticket_id], passenger: { ...traveller(901), type: 'child' } })
   check('finance sees that a month is to be invoiced', (await school.details()).account.invoice_due)
   const runs = await Promise.all([1, 2].map(() => operator.must('head', 'POST', 'admin/billing-invoices', {})))
   const issued = runs.flatMap(({ invoices }) => invoices)
   const [invoice] = issued
   check('two runs issue one invoice, and none for a voided sale', issued.length === 1 && invoice.month === month && invoice.due_date === operator.clock.date(14), JSON.stringify(runs))
   const { closing } = await school.statement(month)
-  check("it is the month's statement, without the later refund", invoice.total.amount === passPrice + fares && closing.amount === -invoice.total.amount, JSON.stringify([invoice, closing]))
+  check("it is the month's statement, without the later refund and infant", invoice.total.amount === passPrice + fares && closing.amount === -invoice.total.amount, JSON.stringify([invoice, closing]))
   const row = await listed(operator, invoice)
   // Each ticket's tax was rounded when it was sold. The voucher lowers none.
   check('it is in the normal list, with the tax of each rate', row?.month === month && Math.abs(row.tax.amount - taxOf(passPrice, 19) - taxOf(fares + 5000, 7)) <= 3, JSON.stringify(row))

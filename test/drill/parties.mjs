@@ -71,7 +71,21 @@ async function addInfant(company, berg) {
   const after = await berg.booking()
   company.same('for nothing, with the same seats and prices', [await seats(), after.money.paid, after.money.refunded], [before, money.paid, money.refunded])
   company.same('and travels with the family both ways', after.journeys.map(({ passengers }) => passengers.map(({ on_lap }) => on_lap).sort().join()), Array(2).fill('false,false,false,false,true'))
+  company.same('but not twice', outcomeOf(await add('Bernd Berg', 'Emil Berg')), 'duplicate_passenger')
   company.same('two adults hold two infants, and no third', [outcomeOf(await add('Bernd Berg', 'Fritz Berg')), outcomeOf(await add('Anna Berg', 'Greta Berg'))], [201, 'too_many_lap_children'])
+}
+
+async function addInfantLegByLeg(company, legs) {
+  const passport = { document_type: 'passport', document_number: 'C01X00T47' }
+  const kern = await Party.book(company, 'kern@example.org', legs, [{ name: 'Karin Kern', ...passport }])
+  const add = async (ticket, more) => outcomeOf(await kern.call('POST', `orders/${kern.id}/infants`, { ticket_ids: [`${kern.id}-${ticket}`], passenger: { name: 'Kim Kern', type: 'child', ...more } }))
+  company.same("an infant cannot have its parent's passport", await add(1, passport), 'duplicate_passenger')
+  company.same('one that is added leg by leg is one passenger', [await add(1), await add(2), (await kern.booking()).journeys.map(({ passengers }) => passengers.length)], [201, 201, [2]])
+
+  const [ticket_id] = await kern.idsOf('Karin Kern')
+  const outcomes = []
+  for (let i = 0; i < 21; ++i) outcomes.push(outcomeOf(await kern.call('PUT', `bookings/${kern.id}/names`, { passengers: [{ ticket_id, name: `Karin ${'ab'[i % 2]}` }] })))
+  company.same('a name is not changed without end', outcomes.slice(19), [204, 'name_change_closed'])
 }
 
 async function board(company, berg, barcode, stranger) {
@@ -117,6 +131,7 @@ export async function drill(check) {
 
   const rename = await changeNames(company, berg)
   await addInfant(company, berg)
+  await addInfantLegByLeg(company, await company.connection('NUE', 'VIE', 9))
 
   const leaves = Date.parse((await berg.validTickets()).find(({ departure_id }) => departure_id === berg.legs[0].departure_id).departs_at)
   const reminders = ({ email }) => inbox.emailsTo(email).filter(({ subject }) => subject.includes('Reminder'))
@@ -135,6 +150,12 @@ export async function drill(check) {
   const outcomes = []
   for (const { ticket_id } of tickets) outcomes.push(outcomeOf(await company.as(company.token, 'POST', 'checkins', { barcode: choirBarcode, ticket_id })))
   company.same('one barcode boards all 50', outcomes, Array(50).fill(200))
+
+  await company.must('PATCH', 'admin/catalog/settings', { values: { 'reminder-hours': 2 } })
+  const nextCoach = (await company.legs('MUC', 'SZG', choir.legs[0].departure_id.replace(/.*-(....)(..)/, '$1-$2-')))[0]
+  const late = await Party.book(company, 'late@example.org', [{ departure_id: nextCoach.departure_id, from: 'MUC', to: 'SZG', class: 'seat' }], family.slice(0, 1))
+  await restartAt(Date.parse(nextCoach.departs_at) - hour)
+  await company.becomes('with a shorter notice, a late booking gets its reminder too', () => reminders(late).length, 1)
 
   await company.must('PATCH', 'admin/catalog/settings', { values: { 'identity-documents': 'required' } })
   company.same('tickets by identity document have no boarding pass', [(await choir.booking()).boarding_pass, outcomeOf(await choir.call('GET', `bookings/${choir.id}/boarding-pass.svg`))], [undefined, 'unknown_ticket'])

@@ -61,6 +61,7 @@ const reasons = {
   ticket_exists: hasPass,
   connection_broken: mayNotConnect,
   overlapping_legs: isOutOfOrder,
+  booking_rows_differ: isOutOfOrder,
   return_before_outward: mayNotConnect,
   seat_kept_for_extra: someRide((_, { seats }) => seats?.includes(extraTerms.wheelchair.seats[0])),
   not_refundable: someGiven((tally, ticket) => refundPercent(ticket, tally.timeToDeadline(ticket)) === undefined && (!ticket.feeFree || tally.hasLeft(ticket))),

@@ -19,7 +19,7 @@ std::vector<order_correction> corrections_of(back_office_db& records, order_id o
   return records.read([&](sql::connection& db) {
     auto query = db.prepare(
         "SELECT staff, at, tickets, more_tickets FROM order_corrections WHERE order_id = ?"
-        " ORDER BY correction_no DESC LIMIT 100");
+        " ORDER BY staff = 0, correction_no DESC LIMIT 100");
     auto out = std::vector<order_correction>{};
     for (fill(query, to_text(order)); query.step();) {
       auto& each = out.emplace_back();
@@ -27,6 +27,15 @@ std::vector<order_correction> corrections_of(back_office_db& records, order_id o
       each.tickets |= ticket_mask::from_text(query.text(3));
     }
     return out;
+  });
+}
+
+std::size_t corrections_by_buyer(back_office_db& records, order_id order) {
+  return records.read([&](sql::connection& db) {
+    auto query =
+        db.prepare("SELECT count(*) FROM order_corrections WHERE order_id = ? AND staff = 0");
+    fill(query, to_text(order));
+    return query.step() ? static_cast<std::size_t>(query.integer(0)) : std::size_t{0};
   });
 }
 

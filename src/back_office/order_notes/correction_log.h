@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -15,13 +16,14 @@ namespace chepiao {
 class back_office_db;
 
 struct order_correction {
-  account_id staff{};
+  account_id staff{};  // none: the buyer
   instant at{};
   ticket_mask tickets{};  // whose name it was; none for the email address
 };
 
 void record_correction(back_office_db&, order_id, order_correction const&);
-// The last hundred, newest first.
+// At most a hundred, newest first. The buyer's come last, so they never displace one by staff.
 std::vector<order_correction> corrections_of(back_office_db&, order_id);
+std::size_t corrections_by_buyer(back_office_db&, order_id);
 
 }  // namespace chepiao

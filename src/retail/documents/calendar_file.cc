@@ -48,8 +48,9 @@ void line(std::string& out, std::string_view name, std::string_view value) {
 std::string seats_and_changes(calendar_event const& leg) {
   auto out = std::string{};
   for (auto const& t : leg.tickets) {
-    out += fmt::format("{}: {} · {}{}{}\n", t.passenger, t.place_class, t.place,
-                       t.summary.empty() ? "" : " · ", t.summary);
+    // On a coach, the class may be just "Seat".
+    auto const place = t.place.starts_with(t.place_class) ? t.place : t.place_class + " · " + t.place;
+    out += fmt::format("{}: {}{}{}\n", t.passenger, place, t.summary.empty() ? "" : " · ", t.summary);
   }
   for (auto const& change : leg.tickets.front().changes) {
     out += change + '\n';

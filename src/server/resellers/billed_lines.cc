@@ -67,7 +67,8 @@ class booking_past {
           each.kind == extras_completed) {
         return std::nullopt;
       }
-      if (each.kind == refunded || each.kind == changed || each.kind == extras_changed) {
+      if (each.kind == refunded || each.kind == changed || each.kind == extras_changed ||
+          each.kind == infant_added) {
         order.refunded &= ~each.tickets;
         order.changed &= ~each.tickets;
       } else if (each.kind == card_refunded) {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "agency/service/disruption_audience.h"
-#include "contract/passenger_changes.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/name_corrections.h"
+#include "platform/base/await_result.h"
 #include "sales/command/expected_times.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -15,7 +15,6 @@
 #include "server/common/ticket_papers.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
-#include "server/v1/after_sale.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/new_order.h"
 
@@ -65,9 +64,10 @@ std::vector<changeable_name> changeable_names(request_context const& c,
 
 // All are checked first, so that a refusal changes no name.
 result<void> change_names(request_context const& c, contract::NameChanges const& body) {
+  constexpr auto kChangesPerTicketMax = std::size_t{10};
   auto const booking = TRY(booking_in_path(c, c.caller));
   if (is_sold_by_agency(c, booking.id())) return refuse(refusal_code::ask_seller);
-  auto const open = changeable_names(c, booking);
+  auto open = changeable_names(c, booking);
   auto tickets = std::vector<ticket_id>{};
   for (auto const& each : body.passengers) {
     auto const path = path_in("passengers", tickets.size());
@@ -77,7 +77,12 @@ result<void> change_names(request_context const& c, contract::NameChanges const&
       return refuse(refusal_code::unknown_ticket, path + ".ticket_id");
     }
     auto const passenger = order->tickets[id->index].passenger;
-    if (std::ranges::count(open, passenger, &changeable_name::passenger) == 0) {
+    // A passenger is named once in a request.
+    auto const is_named = [passenger](changeable_name const& one) {
+      return one.passenger == passenger;
+    };
+    if (std::erase_if(open, is_named) == 0 || corrections_by_buyer(c.records, order->order) >=
+                                                  kChangesPerTicketMax * order->tickets.size()) {
       return refuse(refusal_code::name_change_closed, path + ".name");
     }
     TRY(normal_name(each.name, path + ".name"));
@@ -91,14 +96,25 @@ result<void> change_names(request_context const& c, contract::NameChanges const&
 }
 
 async_result<order_response> add_infant(request_context const& c, contract::NewInfant const& body) {
-  auto const key = std::string{TRY(idempotency_key(c.request))};
-  auto const id = TRY(order_id_in_path(c));
-  auto const order = TRY(find_stored_order(c, id, c.caller));
+  auto const key = TRY(idempotency_key(c.request));
+  auto const order = TRY(find_stored_order(c, TRY(order_id_in_path(c)), c.caller));
+  auto const request = TRY(infant_request(c, order, body));
+  return submit_extras_change(c, request.command, key, request.meaning);
+}
+
+}  // namespace
+
+result<after_sale_request<change_extras>> infant_request(request_context const& c,
+                                                         order_view const& order,
+                                                         contract::NewInfant const& body) {
   if (is_sold_by_agency(c, order.booking())) return refuse(refusal_code::ask_seller);
-  auto change = change_extras{.order = id,
-                              .account = c.caller,
-                              .new_order = c.random.next_order_id(c.time.now()),
-                              .tickets = {}};
+  auto out = after_sale_request<change_extras>{
+      .command = {.order = order.order,
+                  .account = order.account,
+                  .new_order = c.random.next_order_id(c.time.now()),
+                  .tickets = {}},
+      .subject = {},
+      .meaning = {}};
   auto memory = json_memory{};
   auto const posted = TRY(parse_body(c.request, memory));
   auto infant = TRY(read_travellers(c, {}, {posted.at("passenger")}));
@@ -106,23 +122,20 @@ async_result<order_response> add_infant(request_context const& c, contract::NewI
     return refuse(refusal_code::invalid_field, "passenger");
   }
   infant.choices[0].on_lap = true;
-  auto meaning = std::string{};
-  for (auto const index : TRY(ticket_positions(body.ticket_ids, id))) {
+  for (auto const index : TRY(ticket_positions(body.ticket_ids, order.order))) {
     if (index >= order.tickets.size()) return refuse(refusal_code::unknown_ticket, "ticket_ids");
     auto const& ticket = order.tickets[index];
     TRY(check_ages(c.catalog, infant, ticket.departure.day + ticket.boards_after));
-    change.tickets.push_back({index, {}});
-    meaning += std::to_string(index) + ' ';
+    out.command.tickets.push_back({index, {}});
+    out.meaning += std::to_string(index) + ' ';
   }
-  return store_travellers(c, infant.travellers, infant.choices)
-      .then([&c, change, key, meaning](std::vector<passenger_ref> const& party) {
-        auto request = change;
-        request.infant = party.front();
-        return submit_extras_change(c, request, key, meaning + meaning_of(party));
-      });
+  auto const known = TRY(await_result<std::vector<known_traveller>>(
+      [&](auto done) { c.accounts.remember(order.account, infant.travellers, std::move(done)); }));
+  auto const party = std::vector{passenger_of(known[0], infant.travellers[0], infant.choices[0])};
+  out.command.infant = party[0];
+  out.meaning += meaning_of(party);
+  return out;
 }
-
-}  // namespace
 
 result<order_correction> correct_name(request_context const& c,
                                       order_view const& order,

@@ -55,6 +55,13 @@ instant reminded_until(back_office_db& records) {
   });
 }
 
+void set_reminded_until(back_office_db& records, instant at) {
+  records.write([&](sql::connection& db) {
+    run_once(db, "DELETE FROM reminded_until");
+    run_once(db, "INSERT INTO reminded_until VALUES (1, ?)", at);
+  });
+}
+
 }  // namespace
 
 reminder_module::reminder_module(module_environment const& env,
@@ -104,14 +111,32 @@ std::set<order_id> reminder_module::bookings_leaving(timetable const& schedule,
   });
 }
 
+// A failure is only logged, or one booking would hold up the reminders of all others.
+std::optional<outbound::letter> reminder_module::reminder_of(order_id id,
+                                                             catalog_snapshot const& catalog,
+                                                             reminder_window window) const {
+  try {
+    auto const booking = read_model_.orders->find_booking(id);
+    if (!booking) return std::nullopt;
+    auto const to = notify_.mail_recipient(booking->orders.front().account,
+                                           outbound::letter_kind::departure_reminder);
+    return to ? reminder_email(accounts_, catalog, *booking, window, *to) : std::nullopt;
+  } catch (std::exception const& e) {
+    report_failure("writing a reminder", e);
+    return std::nullopt;
+  }
+}
+
 // A crash before the end sends the reminders of that run again.
 void reminder_module::send_reminders() {
   constexpr auto kPostedAtOnce = std::size_t{64};
   auto const catalog = env_.catalog.current();
   auto const now = env_.time.now();
   if (catalog->limits.reminder == seconds{0} || notify_.mail() == nullptr) return;
-  auto const window = reminder_window{std::max(now, reminded_until(back_office_.records)),
-                                      now + catalog->limits.reminder};
+  auto window = reminder_window{std::max(now, reminded_until(back_office_.records)),
+                                now + catalog->limits.reminder};
+  // After the setting was lowered, later bookings would get none. Some reminders now come again.
+  if (window.after > window.until + std::chrono::minutes{30}) window.after = now;
   if (window.until <= window.after || !back_office_.reporting.index.catch_up()) return;
   auto emails = std::vector<outbound::letter>{};
   auto bookings = std::vector<order_id>{};
@@ -128,23 +153,14 @@ void reminder_module::send_reminders() {
     }
   };
   for (auto const id : bookings_leaving(catalog->schedule(), window)) {
-    auto const booking =
-        reminded_.contains(id) ? std::nullopt : read_model_.orders->find_booking(id);
-    auto const to = booking ? notify_.mail_recipient(booking->orders.front().account,
-                                                     outbound::letter_kind::departure_reminder)
-                            : std::nullopt;
-    if (!booking || !to) continue;
-    if (auto email = reminder_email(accounts_, *catalog, *booking, window, *to)) {
+    if (auto email = reminded_.contains(id) ? std::nullopt : reminder_of(id, *catalog, window)) {
       emails.push_back(*std::move(email));
       bookings.push_back(id);
     }
     if (emails.size() == kPostedAtOnce) post();
   }
   post();
-  back_office_.records.write([&](sql::connection& db) {
-    run_once(db, "DELETE FROM reminded_until");
-    run_once(db, "INSERT INTO reminded_until VALUES (1, ?)", window.until);
-  });
+  set_reminded_until(back_office_.records, window.until);
   reminded_.clear();
 }
 

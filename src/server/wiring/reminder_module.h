@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <set>
 
 #include "platform/runtime/bell_thread.h"
@@ -28,6 +29,9 @@ class reminder_module final : public server_module {
   void send_if_due();
   void send_reminders();
   std::set<order_id> bookings_leaving(timetable const&, reminder_window) const;
+  std::optional<outbound::letter> reminder_of(order_id,
+                                              catalog_snapshot const&,
+                                              reminder_window) const;
 
   module_environment const& env_;
   read_model_module& read_model_;

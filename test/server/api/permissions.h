@@ -552,6 +552,8 @@ inline constexpr auto kRows = std::to_array<row>({
     // There are no products and no vouchers here.
     {"POST", "/api/v1/admin/counter/card-orders", access::staff, 404,
      R"({"card":{"product":"nothing"}})", "RESERVED", "clerk"},
+    {"POST", "/api/v1/admin/counter/orders/{id}/infants", access::staff, 422, "{}", "TICKETED",
+     "clerk"},
     {"POST", "/api/v1/admin/counter/orders/{id}/extras-quotes", access::staff, 422, "{}",
      "TICKETED", "clerk"},
     {"POST", "/api/v1/admin/counter/orders/{id}/extras", access::staff, 422, "{}", "TICKETED",

@@ -6,13 +6,17 @@ import { shareOfItems } from './tax.mjs'
 const credit = (role, { rate, net, tax }, sign = 1) => [{ role, rate, amount: -sign * net }, { role: 'tax', rate, amount: -sign * tax }]
 const passSale = (world, id) => world.passOf(id).sales.get(id)
 
-/** By ticket id. The timeline has the sum for a journey's tickets, each of which is raised to the same band of the scheme. */
+/** By ticket id. The timeline has the sum for a journey's tickets, and each passenger's are raised to one band of the scheme. */
 function compensationByTicket({ compensations, tickets }) {
   const paid = new Map()
   for (const { amount: { amount }, ticket_ids: ids } of compensations) {
     const valueOf = ({ price, pass: onPass }) => price + (onPass ? pass.product.amount / pass.product.rides : 0)
-    const upTo = ({ percent }) => ids.map((id) => Math.ceil(valueOf(tickets.find((each) => each.id === id)) * percent / 100) - (paid.get(id) ?? 0))
-    const parts = ids.length === 1 ? [amount] : compensationScheme.bands.map(upTo).find((each) => sum(each) === amount)
+    const shown = ids.map((id) => tickets.find((each) => each.id === id))
+    const upTo = (bandOf) => shown.map((ticket) => Math.ceil(valueOf(ticket) * bandOf[ticket.who].percent / 100) - (paid.get(ticket.id) ?? 0))
+    const choices = [...new Set(shown.map(({ who }) => who))].reduce((all, who) => all.flatMap((each) => compensationScheme.bands.map((band) => ({ ...each, [who]: band }))), [{}])
+    // Passengers who travelled together have the same band, so those choices come first.
+    const variety = (bandOf) => new Set(Object.values(bandOf)).size
+    const parts = ids.length === 1 ? [amount] : choices.sort((a, b) => variety(a) - variety(b)).map(upTo).find((each) => sum(each) === amount)
     if (!parts) throw new Error(`no band of the scheme gives ${amount} for ${ids}`)
     ids.forEach((id, i) => paid.set(id, (paid.get(id) ?? 0) + parts[i]))
   }

@@ -72,14 +72,19 @@ export const parties = {
 
   addInfant: {
     weight: 1,
-    plan: planForBuyer,
+    plan(world, random) {
+      const found = someJourney(world, random)
+      const tickets = found && someTickets(random, found, random.chance(0.3) ? found.booking.live : found.journey.rides)
+      return found && !found.booking.pnr && { ...tickets, via: tickets.via === 'grpc' ? 'shop' : tickets.via, who: random.pick(found.journey.tickets).who }
+    },
     async run(world, step, booking) {
       const given = booking.select(step).filter(({ status, type }) => status === 'TICKETED' && type !== 'child').filter((ticket, _, [first]) => ticket.order === first.order)
-      if (given.length === 0 || booking.unpaidOrder || !isOwnBooking(booking, world)) return undefined
+      if (given.length === 0 || booking.unpaidOrder || (step.via === 'shop' && !isOwnBooking(booking, world))) return undefined
       const who = String.fromCharCode(Math.max(...booking.tickets.map((ticket) => ticket.who.charCodeAt(0))) + 1)
       const body = { ticket_ids: given.map(({ id }) => id), passenger: { name: `${who}o Lee`, type: 'child' } }
-      const { refusal } = await attempt(world.call(booking.owner, 'POST', `orders/${given[0].order}/infants`, body))
-      if (refusal) return { refusal, request: { kind: 'extras', via: 'shop', rides: [], party: [], given, booking, extras: [], addsInfant: true } }
+      const [user, prefix] = step.via === 'shop' ? [booking.owner, ''] : [step.via === 'reseller' ? booking.seller : 'clerk', 'admin/counter/']
+      const { refusal } = await attempt(world.call(user, 'POST', `${prefix}orders/${given[0].order}/infants`, body))
+      if (refusal) return { refusal, request: { kind: 'extras', via: step.via, rides: [], party: [], given, booking, extras: [], addsInfant: true } }
       await world.read(booking)
       return { infant: { who, rides: given.map(rideText) } }
     },

@@ -16,18 +16,30 @@
 namespace chepiao {
 namespace {
 
-// Of the booking, on that departure.
-std::size_t passengers_aboard(book const& b, std::uint32_t slot, departure_id departure) {
-  auto people = std::set<document_hash>{};
-  for (auto const each : booking_slots(b, slot)) {
-    auto const& o = b.order(each);
-    auto const gone = b.refunded(each);
+// The valid tickets of the order's booking.
+std::vector<ticket_row> live_tickets_of_booking(book const& b, order_id order) {
+  auto out = std::vector<ticket_row>{};
+  for (auto const slot : booking_slots(b, b.slot_of(order))) {
+    auto const& o = b.order(slot);
+    auto const gone = b.refunded(slot);
     for (auto i = std::size_t{0}; o.status == order_status::ticketed && i < o.tickets; ++i) {
-      auto const& t = b.ticket(o, i);
-      if (!gone.has(i) && b.departure(t).id == departure) people.insert(t.document);
+      if (!gone.has(i)) out.push_back(b.ticket(o, i));
     }
   }
-  return people.size();
+  return out;
+}
+
+result<void> check_room_in_party(book const& b,
+                                 sale_limits const& limits,
+                                 std::span<ticket_row const> booked,
+                                 departure_id departure,
+                                 document_hash newcomer) {
+  auto people = std::set<document_hash>{};
+  for (auto const& t : booked) {
+    if (b.departure(t).id == departure) people.insert(t.document);
+  }
+  if (people.contains(newcomer)) return refuse(refusal_code::duplicate_passenger, "passengers[0]");
+  return check_party_size(limits, people.size() + 1);
 }
 
 held_ticket lap_ticket(selling_rules const& rules,
@@ -37,6 +49,11 @@ held_ticket lap_ticket(selling_rules const& rules,
   auto offer = shared_offer{offer_of_type(rules, infant)};
   offer.edit().product = adult.offer->product;
   offer.edit().is_outside_contingent = true;
+  // As at a sale, so that the code applies if the infant later gets a seat.
+  if (auto& promo = offer.edit().promo = adult.offer->promo) {
+    promo->amount = {};
+    promo->unused = {};
+  }
   return {.passenger = infant.passenger,
           .document = infant.document,
           .type = infant.type,
@@ -68,6 +85,12 @@ result<std::vector<held_ticket>> infant_tickets(book const& b,
   if (!std::ranges::all_of(reissued, is_of_one_adult)) {
     return refuse(refusal_code::invalid_field, "ticket_ids");
   }
+  // An infant who is added order by order, without a document, must stay one person.
+  auto const booked = live_tickets_of_booking(b, replaced.front().order);
+  if (auto const same = std::ranges::find(booked, infant.passenger, &ticket_row::passenger);
+      same != booked.end()) {
+    infant.document = same->document;
+  }
   infant.on_lap = true;
   auto party = std::array{std::move(infant), passenger_ref{}};
   TRY(resolve_types(s.rules.prices, std::span{party}.first(1)));
@@ -77,8 +100,7 @@ result<std::vector<held_ticket>> infant_tickets(book const& b,
   auto legs = std::vector<leg_place>{};
   for (auto i = std::size_t{0}; i < reissued.size(); ++i) {
     if (reissued[i].from != places[i].stops.from) continue;  // a later part of its leg
-    auto const aboard = passengers_aboard(b, b.slot_of(replaced.front().order), places[i].id);
-    TRY(check_party_size(s.rules.limits, aboard + 1));
+    TRY(check_room_in_party(b, s.rules.limits, booked, places[i].id, party[0].document));
     legs.push_back(places[i]);
     out.push_back(lap_ticket(s.rules, party[0], reissued[i], places[i].stops));
   }

@@ -32,6 +32,7 @@
 #include "server/endpoint/credit_access.h"
 #include "server/v1/after_sale.h"
 #include "server/v1/alternatives.h"
+#include "server/v1/passenger_changes.h"
 
 // Refunds and changes by staff, under the same rules and fees as the buyer's own, voids, goodwill,
 // and the money that they pay out.
@@ -221,6 +222,13 @@ result<counter_response> change_extras_for_owner(request_context const& c,
   return finish_after_sale(c, decided, payout);
 }
 
+result<counter_response> add_infant_for_owner(request_context const& c,
+                                              result<contract::NewInfant> const& input) {
+  auto const target = TRY(others_order_in(c));
+  auto const request = TRY(v1::infant_request(c, target.order, TRY(input)));
+  return finish_after_sale(c, TRY(decide_for_owner(c, request)), {.pay_out = false});
+}
+
 result<contract::CounterResult> pay_out_cash(request_context const& c,
                                              result<contract::PayOutCashQuery> const& query,
                                              result<contract::Empty> const& input) {
@@ -347,6 +355,7 @@ void add_counter_after_sale_endpoints(endpoint_table& table) {
   table.add<op::changeAnyOrder>(change_for_owner<kOrderChange>, kCounterOrderAudit);
   table.add<op::quoteAnyExtras>(quote_for_owner<of_any_order<v1::read_extras_change>>);
   table.add<op::changeAnyExtras>(change_extras_for_owner, kCounterOrderAudit);
+  table.add<op::addAnyInfant>(add_infant_for_owner, kCounterOrderAudit);
   table.add<op::listAnyAlternatives>(list_any_alternatives);
   table.add<op::quoteAnyBookingRefund>(quote_for_owner<kBookingRefund>);
   table.add<op::refundAnyBooking>(refund_for_owner<kBookingRefund>, kBookingAudit);

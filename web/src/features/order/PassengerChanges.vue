@@ -3,6 +3,7 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { Booking } from '@/api/types'
 import { freeLaps } from '@/features/passenger/freeLaps'
+import { useOrderStore } from '@/stores/orders'
 import UiButton from '@/ui/UiButton.vue'
 
 const NamesDialog = defineAsyncComponent(() => import('@/features/passenger/NamesDialog.vue'))
@@ -10,6 +11,7 @@ const InfantDialog = defineAsyncComponent(() => import('@/features/passenger/Inf
 
 const { booking } = defineProps<{ booking: Booking }>()
 
+const orders = useOrderStore()
 const dialog = ref<'names' | 'infant'>()
 const hasFreeLap = computed(() => freeLaps(booking).length > 0)
 </script>
@@ -17,5 +19,6 @@ const hasFreeLap = computed(() => freeLaps(booking).length > 0)
 <template>
   <UiButton v-if="booking.name_deadlines" @click="dialog = 'names'">{{ $t('names.change') }}</UiButton>
   <UiButton v-if="hasFreeLap" @click="dialog = 'infant'">{{ $t('infant.add') }}</UiButton>
-  <component :is="dialog === 'names' ? NamesDialog : InfantDialog" v-if="dialog" :booking="booking" @close="dialog = undefined" />
+  <NamesDialog v-if="dialog === 'names'" :booking="booking" @close="dialog = undefined" />
+  <InfantDialog v-if="dialog === 'infant'" :booking="booking" :send="orders.addInfant" @close="dialog = undefined" />
 </template>

@@ -22,7 +22,6 @@ export function useOrderActions(id: () => string) {
     refund: keyed((key, ticketIds: string[], quote: string, asCredit?: true) => orders.refund(id(), ticketIds, quote, key, asCredit)),
     refundCard: keyed((key, refund: Schemas['NewRefund']) => orders.refundCard(id(), refund, key)),
     changeExtras: keyed((key, change: Schemas['ExtrasChange']) => orders.changeExtras(id(), change, key)),
-    addInfant: keyed((key, infant: Schemas['NewInfant']) => orders.addInfant(id(), infant, key)),
     redeem: keyed((key, code: string) => orders.redeem(id(), code, key)),
     change: keyed((key, change: BookingChange, quote: string) => orders.change(id(), change, quote, key)),
   }

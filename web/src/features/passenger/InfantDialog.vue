@@ -2,9 +2,10 @@
 // Adds an infant on the lap of one of the booking's adults, for the rides that are still ahead.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Booking, NewPassenger } from '@/api/types'
+import type { Booking, NewPassenger, Schemas } from '@/api/types'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { orderIdOf } from '@/features/itinerary/bookingTickets'
-import { useOrderActions } from '@/features/order/useOrderActions'
 import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
@@ -14,7 +15,7 @@ import { freeLaps } from './freeLaps'
 import PassengerForm from './PassengerForm.vue'
 import { passengerBody, passengerErrors, passengerField, type PassengerErrors } from './passengerRules'
 
-const { booking } = defineProps<{ booking: Booking }>()
+const { booking, send } = defineProps<{ booking: Booking; send: (orderId: string, infant: Schemas['NewInfant'], key: string) => Promise<unknown> }>()
 const emit = defineEmits<{ close: [] }>()
 
 const { t } = useI18n()
@@ -26,18 +27,22 @@ const errors = ref<PassengerErrors>({})
 // If one order fails, only it and those after it are tried again.
 const doneOrders = ref<string[]>([])
 const tickets = computed(() => laps[Number(adult.value)]?.tickets.filter((ticket) => !doneOrders.value.includes(orderIdOf(ticket))) ?? [])
-const { run: add, pending, problem } = useOrderActions(() => orderIdOf(tickets.value[0]!)).addInfant
+const key = useIdempotencyKey()
 
-async function confirm(): Promise<void> {
-  errors.value = passengerErrors([infant.value])[0] ?? {}
-  if (Object.keys(errors.value).length) return
+const { run: add, pending, problem } = useAsyncAction(async () => {
   while (tickets.value[0]) {
     const order = orderIdOf(tickets.value[0])
-    const ticket_ids = tickets.value.filter((ticket) => orderIdOf(ticket) === order).map(({ ticket_id }) => ticket_id)
-    if (!(await add({ ticket_ids, passenger: passengerBody(infant.value) }))) return
+    const body = { ticket_ids: tickets.value.filter((ticket) => orderIdOf(ticket) === order).map(({ ticket_id }) => ticket_id), passenger: passengerBody(infant.value) }
+    await send(order, body, key.keyFor(body))
     doneOrders.value.push(order)
   }
   emit('close')
+})
+const isAtField = computed(() => problem.value?.code !== 'duplicate_passenger' && passengerField(problem.value?.field))
+
+async function confirm(): Promise<void> {
+  errors.value = passengerErrors([infant.value])[0] ?? {}
+  if (!Object.keys(errors.value).length) await add()
 }
 </script>
 
@@ -46,11 +51,12 @@ async function confirm(): Promise<void> {
     <form class="space-y-3" novalidate @submit.prevent="confirm">
       <p class="text-muted">{{ t('infant.text') }}</p>
       <div :inert="doneOrders.length > 0" class="space-y-3">
-        <PassengerForm v-model="infant" :n="1" :heading="t('passenger.types.infant')" has-fixed-type :errors="errors" :problem="passengerField(problem?.field) && problem" />
+        <PassengerForm v-model="infant" :n="1" :heading="t('passenger.types.infant')" has-fixed-type :errors="errors" :problem="isAtField ? problem : undefined" />
         <UiSelect v-if="laps.length > 1" v-model="adult" :label="t('infant.adult')" :options="laps.map(({ name }, index) => ({ value: String(index), text: name }))" />
       </div>
       <p v-if="doneOrders.length && problem" role="status" class="font-medium text-warn">{{ t('infant.partlyDone') }}</p>
-      <UiProblem v-if="!passengerField(problem?.field)" :problem="problem" />
+      <p v-if="problem?.code === 'duplicate_passenger'" role="alert" class="font-medium text-danger">{{ t('infant.duplicate') }}</p>
+      <UiProblem v-else-if="!isAtField" :problem="problem" />
       <div class="flex flex-wrap justify-end gap-3">
         <UiButton @click="$emit('close')">{{ t('common.back') }}</UiButton>
         <UiButton type="submit" variant="primary" :pending="pending">{{ t('infant.confirm') }}</UiButton>

@@ -11,7 +11,7 @@ export interface FreeLap {
 
 // The adults of a booking who could take an infant. Their tickets are reissued for it, as for a change of extras.
 export function freeLaps(booking: Booking): FreeLap[] {
-  if (!typesOnSale().includes('child') || booking.money.reseller) return []
+  if (!typesOnSale().includes('child')) return []
   const laps = new Map<string, FreeLap>()
   for (const { passengers } of booking.journeys) {
     const adults = passengers.filter(({ type }) => type !== 'child')

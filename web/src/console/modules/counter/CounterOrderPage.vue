@@ -69,6 +69,7 @@ useShortcuts({ F2: () => router.push('/counter'), F3: () => (isFinding.value = c
       <UiButton v-if="can.change" aria-keyshortcuts="F4" @click="open('change')">{{ $t('c.counter.change') }} <KeyHint name="F4" /></UiButton>
       <UiButton v-if="can.seat" @click="open('seat')">{{ $t('ticket.changeSeat') }}</UiButton>
       <UiButton v-if="can.extras" aria-keyshortcuts="F7" @click="open('extras')">{{ $t('c.counter.options.extras') }} <KeyHint name="F7" /></UiButton>
+      <UiButton v-if="can.infant" @click="open('infant')">{{ $t('infant.add') }}</UiButton>
       <UiButton v-if="can.refund" aria-keyshortcuts="F9" @click="open('refund')">{{ $t(booking.data && cardOrder(booking.data) ? 'c.counter.card.refund' : 'c.counter.refund') }} <KeyHint name="F9" /></UiButton>
     </template>
     <AsyncContent v-slot="{ data }" :of="booking">

@@ -52,6 +52,7 @@ export const counterApi = {
   refundCard: (id: string, body: Schemas['NewRefund'], key: string, payOut: boolean) =>
     post('/admin/counter/orders/{id}/refunds', { path: { id }, query: payOutQuery(payOut), body, key }),
   quoteExtras: (body: ExtrasChange, signal: AbortSignal) => post('/admin/counter/orders/{id}/extras-quotes', { path: { id: orderIdIn(body) }, body, signal }),
+  addInfant: (id: string, body: Schemas['NewInfant'], key: string) => post('/admin/counter/orders/{id}/infants', { path: { id }, body, key }),
   changeExtras: (body: ExtrasChange, key: string, payOut: boolean) =>
     post('/admin/counter/orders/{id}/extras', { path: { id: orderIdIn(body) }, query: payOutQuery(payOut), body, key }),
   returnFee: (id: string, body: Schemas['FeeReturn'], key: string) => post('/admin/counter/orders/{id}/fee-returns', { path: { id }, body, key }),

@@ -6,7 +6,7 @@ import { shownStatus } from '@/features/trip/bookingSummary'
 import { tagStatus, type TagStatus } from '../orders/orderText'
 
 // A refund or change that staff have opened, with what is chosen at first.
-export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'seat' | 'extras' }
+export type AfterSaleStep = { kind: 'refund'; ticketIds?: string[] } | { kind: 'change'; journeyId?: string } | { kind: 'seat' | 'extras' } | { kind: 'infant' }
 
 // A changed order, or a change that was never paid, does not end a booking.
 export const currentOrder = ({ orders }: Booking): Order =>

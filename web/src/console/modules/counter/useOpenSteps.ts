@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Booking } from '@/api/types'
 import { ticketsAllowing } from '@/features/itinerary/openTickets'
+import { freeLaps } from '@/features/passenger/freeLaps'
 import { isSelectable } from '@/features/product/extraChoice'
 import { useAccessStore } from '@/stores/access'
 import { useResource } from '../../composables/useResource'
@@ -21,6 +22,7 @@ export function useOpenSteps(source: () => Booking | undefined): ComputedRef<Par
       refund: refundableCard(booking) ? may('refundAnyOrder') : ticketsAllowing(booking, 'refund').length > 0 && may('refundAnyBooking'),
       change: changeableJourneys(booking).length > 0 && may('changeAnyBooking'),
       seat: ticketsAllowing(booking, 'seat').length > 0 && may('changeAnyBooking'),
+      infant: freeLaps(booking).length > 0 && may('addAnyInfant'),
       extras: ticketsAllowing(booking, 'extras').some(({ extras }) => sellsExtras.value || extras?.some(isSelectable)) && may('changeAnyExtras'),
     }
   })
