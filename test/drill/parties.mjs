@@ -77,15 +77,16 @@ async function addInfant(company, berg) {
 
 async function addInfantLegByLeg(company, legs) {
   const passport = { document_type: 'passport', document_number: 'C01X00T47' }
-  const kern = await Party.book(company, 'kern@example.org', legs, [{ name: 'Karin Kern', ...passport }])
+  const kern = await Party.book(company, 'kern@example.org', legs, [{ name: 'Karin Kern', ...passport }, { name: 'Karl Kern' }])
   const add = async (ticket, more) => outcomeOf(await kern.call('POST', `orders/${kern.id}/infants`, { ticket_ids: [`${kern.id}-${ticket}`], passenger: { name: 'Kim Kern', type: 'child', ...more } }))
   company.same("an infant cannot have its parent's passport", await add(1, passport), 'duplicate_passenger')
-  company.same('one that is added leg by leg is one passenger', [await add(1), await add(2), (await kern.booking()).journeys.map(({ passengers }) => passengers.length)], [201, 201, [2]])
+  company.same('one that is added leg by leg is one passenger', [await add(1), await add(3), (await kern.booking()).journeys.map(({ passengers }) => passengers.length)], [201, 201, [3]])
 
   const [ticket_id] = await kern.idsOf('Karin Kern')
   const outcomes = []
   for (let i = 0; i < 21; ++i) outcomes.push(outcomeOf(await kern.call('PUT', `bookings/${kern.id}/names`, { passengers: [{ ticket_id, name: `Karin ${'ab'[i % 2]}` }] })))
   company.same('a name is not changed without end', outcomes.slice(19), [204, 'name_change_closed'])
+  return kern
 }
 
 async function board(company, berg, barcode, stranger) {
@@ -124,14 +125,13 @@ export async function drill(check) {
   const single = await berg.file(`tickets.pdf?lang=en&passenger=${(await berg.idsOf('Ben Berg'))[2]}`)
   company.same("one passenger's tickets can be shared", missingTexts(single, family.map(({ name }) => name)), ['Anna Berg', 'Clara Berg', 'David Berg'])
 
-  await company.must('PATCH', 'admin/catalog/settings', { values: { 'passengers-per-order': 50 } })
   const singers = Array.from({ length: 49 }, (_, i) => ({ name: `Singer ${String.fromCharCode(65 + i / 26, 65 + (i % 26))} Müller-Lüdenscheidt` }))
   const choir = await Party.book(company, 'choir@example.org', await returnTrip(4), [...singers, { name: 'Baby Müller', type: 'child', on_lap: true }])
   const choirBarcode = await checkPrinted(company, folder, choir, 'a party of 50')
 
   const rename = await changeNames(company, berg)
   await addInfant(company, berg)
-  await addInfantLegByLeg(company, await company.connection('NUE', 'VIE', 9))
+  const kern = await addInfantLegByLeg(company, await company.connection('NUE', 'VIE', 9))
 
   const leaves = Date.parse((await berg.validTickets()).find(({ departure_id }) => departure_id === berg.legs[0].departure_id).departs_at)
   const reminders = ({ email }) => inbox.emailsTo(email).filter(({ subject }) => subject.includes('Reminder'))
@@ -140,6 +140,9 @@ export async function drill(check) {
   check('with a map of the stop', reminders(berg)[0].text.includes('openstreetmap.org'), reminders(berg)[0].text)
   await board(company, berg, barcode, (await choir.validTickets())[0].ticket_id)
   const aboard = (await berg.validTickets()).find(({ checked_in }) => checked_in).passenger.name
+  const [, onward] = await kern.idsOf('Karl Kern')
+  await company.must('POST', `admin/departures/${kern.legs[0].departure_id}/cancel`, { keep_tickets: true })
+  company.same('no infant joins the rest of a broken journey', outcomeOf(await kern.call('POST', `orders/${kern.id}/infants`, { ticket_ids: [onward], passenger: { name: 'Kai Kern', type: 'child' } })), 'departure_cancelled')
   company.same('whoever has boarded keeps the name', await rename(aboard, 'Somebody Else'), 'name_change_closed')
 
   await restartAt(leaves + 20 * hour)

@@ -209,7 +209,7 @@ const noTrap = {
       const before = touched.get(booking)
       const places = (tickets) => tickets.filter((ticket) => ticket.status === 'TICKETED' && ticket.who !== who).map((ticket) => `${describe(ticket)} ${ticket.seat} ${ticket.price}`).sort()
       return differs('cost', booking.net - before.net, 0) || differs('tickets', places(booking.tickets), places(before.tickets))
-        || differs('rides', booking.live.filter((ticket) => ticket.who === who && ticket.lap).map(rideText), rides)
+        || differs('rides', booking.live.filter((ticket) => ticket.who === who && ticket.lap).map(rideText).sort(), [...rides].sort())
     },
   },
   'each ticket pays the fee of its own terms': {

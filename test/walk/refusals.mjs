@@ -84,6 +84,11 @@ const reasons = {
 
 /** A channel without codes only has to have one of the reasons that concern seats and times. */
 export function isExplained(world, request, { code }) {
+  // An infant joins whole journeys, so any of their legs can be the reason.
+  if (request.addsInfant) {
+    const journeys = request.booking.journeys.filter(({ tickets }) => tickets.some((ticket) => request.given.includes(ticket)))
+    request = { ...request, given: journeys.flatMap(({ tickets }) => tickets.filter(({ who }) => who === request.given[0].who)) }
+  }
   const codes = code ? [code] : ['sold_out', 'departed', 'departure_cancelled']
   return codes.some((each) => reasons[each]?.(world, request))
 }

@@ -109,7 +109,7 @@ class order_indexer final : public reporting_fold {
                           ? timeline_kind::infant_added
                           : timeline_kind::extras_requested;
     log(row, {.kind = kind,
-              .amount = row.total,
+              .amount = kind == timeline_kind::infant_added ? minor_units{} : row.total,
               .other = row.replaces,
               .accepted_terms = e.accepted_terms});
   }

@@ -16,8 +16,9 @@ import { dateIn } from './trips.steps.mjs'
 
 export const variants = ['de-phone', 'zh-desktop', 'en-phone']
 
+let inbox
 export const startServer = async () =>
-  startDemoServer({ feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)), flags: (await new Inbox().start()).flags() })
+  startDemoServer({ feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)), flags: (inbox = await new Inbox().start()).flags() })
 
 const names = ['Anna Berg', 'Ben Berg', 'Clara Berg', 'David Berg']
 const screenHeight = 844
@@ -141,6 +142,10 @@ export default async function ({ open, step, server, language, device, t }) {
     await family.inspect('family-singles')
     await button(names[1], singles.last()).click()
     assert.deepEqual(missingTexts(await download(t('boardingPass.share')), names), [names[0], names[2], names[3]])
+    await button(t('boardingPass.refund')).click()
+    // Only the way back can be refunded.
+    assert.equal(await page.getByRole('dialog').getByRole('checkbox', { name: names[1], checked: true }).count(), 2)
+    await page.keyboard.press('Escape')
     await button(names[1], singles.first()).click()
   })
 
@@ -160,6 +165,15 @@ export default async function ({ open, step, server, language, device, t }) {
     await family.inspect('family-with-infant')
   })
 
+  await step('the link of the email opens the boarding pass without a network', async () => {
+    const { token } = await inbox.email('anna@example.org', 1)
+    await page.route('**/api/v1/**', (route) => route.abort())
+    await family.goto(`/booking#token=${token}`)
+    await page.locator('main a[href^="/orders/"]').first().click()
+    await visible(passes.first().getByRole('img').locator('path'))
+    await page.unroute('**/api/v1/**')
+  })
+
   await step('a group books under its buyer’s name, and pastes the others later', async () => {
     await family.goto(`/journeys?from=MUC&to=SZG&date=${outward}&adults=6`)
     await chooseTrain(family)
@@ -170,13 +184,14 @@ export default async function ({ open, step, server, language, device, t }) {
     await button(t('booking.hold')).click()
     await page.waitForURL('**/orders/*')
     await page.getByRole('button', { name: /€/ }).click()
-    await visible(passes.getByText('Anna Berg +5'))
+    await visible(page.getByText(t('names.missing', { count: 5 })))
+    await family.inspect('group-booking')
     await button(t('names.change')).click()
     await page.getByRole('dialog').getByRole('textbox').nth(1).evaluate((input, text) => {
       const clipboardData = new DataTransfer()
       clipboardData.setData('text/plain', text)
       input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-    }, `${names.slice(1).join('\r\n')}\r\n`)
+    }, names.slice(1).map((name, index) => `${index + 2}. ${name}\r\n`).join(''))
     await button(t('names.save')).click()
     await visible(passes.getByText('David Berg'))
     assert.deepEqual(await passes.locator('bdi').allInnerTexts(), [...names, 'Anna Berg +4', 'Anna Berg +5'])

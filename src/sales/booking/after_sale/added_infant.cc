@@ -8,6 +8,7 @@
 #include "sales/booking/after_sale/check_children.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/booking/orders/check_passengers.h"
+#include "sales/command/expected_times.h"
 #include "sales/command/refusals.h"
 #include "sales/offer/party.h"
 #include "sales/offer/passenger_rules.h"
@@ -40,6 +41,32 @@ result<void> check_room_in_party(book const& b,
   }
   if (people.contains(newcomer)) return refuse(refusal_code::duplicate_passenger, "passengers[0]");
   return check_party_size(limits, people.size() + 1);
+}
+
+// An infant who lacked a leg would be a party without an adult, and could not be rerouted.
+result<void> check_journey_is_ahead(party_journey const& journey, instant now) {
+  for (auto const& leg : journey.legs) {
+    if (leg.is_checked_in) return refuse(refusal_code::already_checked_in);
+    if (!leg.runs()) return refuse(refusal_code::departure_cancelled);
+    if (leg.state != leg_state::valid) return refuse(refusal_code::connection_broken);
+    if (expected_departure(leg.route) <= now) return refuse(refusal_code::departed);
+  }
+  return {};
+}
+
+result<void> check_journeys_are_ahead(book const& b,
+                                      sale const& s,
+                                      ticket_set const& replaced,
+                                      instant now) {
+  auto const is_replaced = [&](journey_leg const& leg) {
+    return has_ticket(replaced, leg.tickets.front());
+  };
+  for (auto const& plan : booking_plans(b, s, b.slot_of(replaced.front().order))) {
+    for (auto const& journey : plan) {
+      if (std::ranges::any_of(journey.legs, is_replaced)) TRY(check_journey_is_ahead(journey, now));
+    }
+  }
+  return {};
 }
 
 held_ticket lap_ticket(selling_rules const& rules,
@@ -78,13 +105,15 @@ result<std::vector<held_ticket>> infant_tickets(book const& b,
                                                 passenger_ref infant,
                                                 ticket_set const& replaced,
                                                 std::span<held_ticket const> reissued,
-                                                std::span<leg_place const> places) {
+                                                std::span<leg_place const> places,
+                                                instant now) {
   auto const is_of_one_adult = [&](held_ticket const& t) {
     return t.type != passenger_type::child && t.document == reissued.front().document;
   };
   if (!std::ranges::all_of(reissued, is_of_one_adult)) {
     return refuse(refusal_code::invalid_field, "ticket_ids");
   }
+  TRY(check_journeys_are_ahead(b, s, replaced, now));
   // An infant who is added order by order, without a document, must stay one person.
   auto const booked = live_tickets_of_booking(b, replaced.front().order);
   if (auto const same = std::ranges::find(booked, infant.passenger, &ticket_row::passenger);

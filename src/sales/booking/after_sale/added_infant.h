@@ -14,12 +14,15 @@ namespace chepiao {
 // The lap tickets of an infant who joins the adult whose tickets `replaced` are: one for each leg,
 // on the adult's terms, so that the two can be changed together. `reissued` are the adult's new
 // tickets, and `places` their legs, one for each. Refusals: invalid_field ("ticket_ids", and as
-// assign_laps), too_many_lap_children, too_many_passengers, and those of check_passengers.
+// assign_laps), too_many_lap_children, too_many_passengers, duplicate_passenger, those of
+// check_passengers, and for a journey that has begun or is broken: already_checked_in, departed,
+// departure_cancelled, connection_broken.
 result<std::vector<held_ticket>> infant_tickets(book const&,
                                                 sale const&,
                                                 passenger_ref infant,
                                                 ticket_set const& replaced,
                                                 std::span<held_ticket const> reissued,
-                                                std::span<leg_place const> places);
+                                                std::span<leg_place const> places,
+                                                instant now);
 
 }  // namespace chepiao

@@ -113,7 +113,8 @@ class extras_planner {
   result<void> add_infant(passenger_ref const& infant) {
     auto& tickets = plan_.cost.tickets;
     auto const adult = tickets;
-    auto added = TRY(infant_tickets(book_, sale_, infant, plan_.replaces.parts(), adult, places_));
+    auto added =
+        TRY(infant_tickets(book_, sale_, infant, plan_.replaces.parts(), adult, places_, now_));
     for (auto& each : added) {
       auto const carrier = std::ranges::find(adult, each.leg, &held_ticket::leg) - adult.begin();
       for (auto* const rights : {&plan_.fee_free, &plan_.lasting}) {

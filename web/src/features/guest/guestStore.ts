@@ -103,7 +103,7 @@ export const useGuestStore = defineStore('guest', () => {
     if (event.key === storageKey) stored.value = read()
   })
 
-  return { checkout, orderIds, tokens, email, emailError, canOpen, emailOf, linkTo, setCheckout, addOrders, shareAccess, setEmail, removeToken, forgetAll }
+  return { checkout, orderIds, tokens, email, emailError, canOpen, tokenOf, emailOf, linkTo, setCheckout, addOrders, shareAccess, setEmail, removeToken, forgetAll }
 })
 
 function read(): Stored {

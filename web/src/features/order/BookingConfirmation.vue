@@ -54,7 +54,7 @@ useOrderStore().$onAction(({ name, after }) => {
 })
 
 const text = computed(() => {
-  if (reached.value === 'EXTRAS') return pt('extras.confirmed')
+  if (reached.value === 'EXTRAS') return booking.boarding_pass ? t('boardingPass.extrasChanged') : pt('extras.confirmed')
   if (reached.value === 'TICKETED' && firstOrder(booking).card) return pt('card.confirmed')
   return t(`order.confirmed.${reached.value === 'TICKETED' && booking.journeys.some(isBroken) ? 'BROKEN' : reached.value}`)
 })

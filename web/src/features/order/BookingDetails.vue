@@ -21,6 +21,7 @@ import BookingTickets from './BookingTickets.vue'
 import { endedOrderText } from './endedOrderText'
 import OrderCheckout from './OrderCheckout.vue'
 import { isUnpaid } from './orderLegs'
+import PassengerChanges from './PassengerChanges.vue'
 import { dueTextKey } from './refundShare'
 import { useBooking } from './useBooking'
 
@@ -87,6 +88,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
       <CardDetails v-if="card" :order="firstOrder(booking)" :card="card" :no-credit="booking.money.no_credit" />
       <template v-else>
         <BookingFiles v-if="ticketedOrders(booking).length" :booking="booking" />
+        <PassengerChanges v-if="!offlineSince" :booking="booking" />
         <RepeatRides v-if="passTickets.length && !isGuest" :tickets="passTickets" />
         <BookingTickets :booking="booking" />
       </template>

@@ -14,7 +14,6 @@ import { directionOf } from '@/features/trip/directions'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'
 import JourneyTickets from './JourneyTickets.vue'
-import PassengerChanges from './PassengerChanges.vue'
 
 const ExtrasDialog = defineAsyncComponent(() => import('@/features/product/ExtrasDialog.vue'))
 const SeatDialog = defineAsyncComponent(() => import('@/features/change/SeatDialog.vue'))
@@ -58,11 +57,10 @@ function headingOf({ from, to }: BookingJourney, index: number): string {
         </RouterLink>
       </div>
       <p v-if="progressText(journey)" class="font-medium text-rail-deep" data-progress>{{ progressText(journey) }}</p>
-      <JourneyTickets :booking="booking" :journey="journey" :refundable="refundable" @act="act" />
+      <JourneyTickets :booking="booking" :journey="journey" :refundable="refundable" @act="act" @refund="refunding = $event" />
     </section>
-    <div class="flex flex-wrap gap-3 empty:hidden">
-      <PassengerChanges :booking="booking" />
-      <UiButton v-if="refundable.length > 1" variant="danger" class="ms-auto" @click="refunding = refundable.map(({ ticket_id }) => ticket_id)">{{ $t('ticket.refundAll') }}</UiButton>
+    <div v-if="refundable.length > 1" class="text-end">
+      <UiButton variant="danger" @click="refunding = refundable.map(({ ticket_id }) => ticket_id)">{{ $t('ticket.refundAll') }}</UiButton>
     </div>
     <details v-if="ended.length" :open="!booking.journeys.length">
       <summary class="cursor-pointer py-2.5 font-medium text-rail">{{ $t('ticket.ended', { count: ended.length }) }}</summary>

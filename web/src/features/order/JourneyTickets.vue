@@ -15,32 +15,45 @@ import LegNews from './LegNews.vue'
 import { useBookingFile } from './useBookingFile'
 
 const { booking, journey, refundable } = defineProps<{ booking: Booking; journey: BookingJourney; refundable: Ticket[] }>()
-defineEmits<{ act: [kind: ActionKind, ticket: Ticket] }>()
+defineEmits<{ act: [kind: ActionKind, ticket: Ticket]; refund: [ticketIds: string[]] }>()
 
+const unfoldedMax = 6
 const liveTickets = (ids: string[]): Ticket[] => ticketsOf(booking, ids).filter(isLive)
 const hasPass = computed(() => booking.boarding_pass && liveTickets(ticketIdsOf(journey)).some(({ status }) => status === 'TICKETED'))
+// An unpaid booking has no boarding pass yet, but as many tickets.
+const isFolded = computed(() => hasPass.value || liveTickets(ticketIdsOf(journey)).filter(({ status }) => status === 'RESERVED').length > unfoldedMax)
 const legs = computed(() => journey.legs.filter(({ state }) => state !== 'lost'))
 const isOpen = ({ ticket_ids }: JourneyLeg): boolean => refundable.some(({ ticket_id }) => ticket_ids.includes(ticket_id))
+// On all journeys, where a name and type tell who that is. Otherwise on this one.
+function refundableOf(who: BookingJourney['passengers'][number]): string[] {
+  const matches = booking.journeys.map(({ passengers }) => passengers.filter(({ name, type }) => name === who.name && type === who.type))
+  const ids = (matches.every(({ length }) => length < 2) ? matches.flat() : [who]).flatMap(({ ticket_ids }) => ticket_ids)
+  return ids.filter((id) => refundable.some(({ ticket_id }) => ticket_id === id))
+}
 // By the position in the journey, since a change gives the tickets new ids.
 const opened = ref<number>()
 const { save, pending, problem } = useBookingFile(() => booking)
 </script>
 
 <template>
-  <template v-if="hasPass">
+  <template v-if="isFolded">
     <LegNews v-for="leg in legs" :key="leg.leg" :leg="leg" :is-open="isOpen(leg)" />
-    <BoardingPass :booking="booking" :journey="journey" />
+    <BoardingPass v-if="hasPass" :booking="booking" :journey="journey" />
+    <JourneyItinerary v-else :journey="journey" class="card p-4 sm:px-5" />
     <div class="card px-4 py-1 sm:px-5" data-single-tickets>
       <h3 class="pt-2 font-semibold">{{ $t('boardingPass.singles') }}</h3>
-      <p class="text-sm text-muted">{{ $t('boardingPass.singlesHint') }}</p>
-      <div v-for="({ name, ticket_ids }, index) in journey.passengers" :key="index" class="border-line not-last:border-b">
+      <p v-if="hasPass" class="text-sm text-muted">{{ $t('boardingPass.singlesHint') }}</p>
+      <div v-for="(who, index) in journey.passengers" :key="index" class="border-line not-last:border-b">
         <button type="button" :aria-expanded="opened === index" class="flex min-h-11 w-full items-center justify-between gap-3 text-start" @click="opened = opened === index ? undefined : index">
-          <bdi class="min-w-0 wrap-anywhere">{{ name }}</bdi>
+          <bdi class="min-w-0 wrap-anywhere">{{ who.name }}</bdi>
           <UiChevron :up="opened === index" class="shrink-0 text-rail" />
         </button>
         <div v-if="opened === index" class="space-y-3 pb-3">
-          <TicketCard v-for="ticket in liveTickets(ticket_ids)" :key="ticket.ticket_id" :ticket="ticket" :actions="actionsOf(booking, ticket)" @act="$emit('act', $event, ticket)" />
-          <UiButton :pending="pending" @click="save('tickets.pdf', ticket_ids[0])">{{ $t('boardingPass.share') }}</UiButton>
+          <TicketCard v-for="ticket in liveTickets(who.ticket_ids)" :key="ticket.ticket_id" :ticket="ticket" :actions="actionsOf(booking, ticket)" @act="$emit('act', $event, ticket)" />
+          <div v-if="hasPass" class="flex flex-wrap gap-3">
+            <UiButton :pending="pending" @click="save('tickets.pdf', who.ticket_ids[0])">{{ $t('boardingPass.share') }}</UiButton>
+            <UiButton v-if="refundableOf(who).length > 1" variant="danger" @click="$emit('refund', refundableOf(who))">{{ $t('boardingPass.refund') }}</UiButton>
+          </div>
           <UiProblem :problem="problem" />
         </div>
       </div>

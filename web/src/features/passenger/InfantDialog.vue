@@ -1,11 +1,12 @@
 <script setup lang="ts">
-// Adds an infant on the lap of one of the booking's adults, for the rides that are still ahead.
+// Adds an infant on the lap of one of the booking's adults, for the journeys that are still ahead.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Booking, NewPassenger, Schemas } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { orderIdOf } from '@/features/itinerary/bookingTickets'
+import { placeName } from '@/i18n/placeName'
 import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
@@ -26,7 +27,11 @@ const infant = ref<NewPassenger>({ ...blankPassenger(), type: 'child' })
 const errors = ref<PassengerErrors>({})
 // If one order fails, only it and those after it are tried again.
 const doneOrders = ref<string[]>([])
-const tickets = computed(() => laps[Number(adult.value)]?.tickets.filter((ticket) => !doneOrders.value.includes(orderIdOf(ticket))) ?? [])
+const offered = computed(() => laps[Number(adult.value)]?.journeys ?? [])
+// An infant who has tickets for one direction can get the other.
+const lacking = computed(() => offered.value.filter(({ journey }) => !journey.passengers.some(({ name, on_lap }) => on_lap && name === infant.value.name.trim())))
+const journeys = computed(() => (lacking.value.length ? lacking.value : offered.value))
+const tickets = computed(() => journeys.value.flatMap((each) => each.tickets).filter((ticket) => !doneOrders.value.includes(orderIdOf(ticket))))
 const key = useIdempotencyKey()
 
 const { run: add, pending, problem } = useAsyncAction(async () => {
@@ -54,6 +59,9 @@ async function confirm(): Promise<void> {
         <PassengerForm v-model="infant" :n="1" :heading="t('passenger.types.infant')" has-fixed-type :errors="errors" :problem="isAtField ? problem : undefined" />
         <UiSelect v-if="laps.length > 1" v-model="adult" :label="t('infant.adult')" :options="laps.map(({ name }, index) => ({ value: String(index), text: name }))" />
       </div>
+      <ul class="list-inside list-disc font-medium">
+        <li v-for="{ journey } in journeys" :key="journey.journey_id">{{ placeName(journey.from) }} → {{ placeName(journey.to) }}</li>
+      </ul>
       <p v-if="doneOrders.length && problem" role="status" class="font-medium text-warn">{{ t('infant.partlyDone') }}</p>
       <p v-if="problem?.code === 'duplicate_passenger'" role="alert" class="font-medium text-danger">{{ t('infant.duplicate') }}</p>
       <UiProblem v-else-if="!isAtField" :problem="problem" />

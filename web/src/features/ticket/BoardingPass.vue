@@ -6,6 +6,8 @@ import { ticketsOf } from '@/features/itinerary/bookingTickets'
 import JourneyItinerary from '@/features/itinerary/JourneyItinerary.vue'
 import { savedPassBarcode } from '@/features/offline/savedTrips'
 import { ticketTypeName } from '@/features/passenger/passengerTypes'
+import { isSelectable } from '@/features/product/extraChoice'
+import { nameOf } from '@/features/product/productText'
 import MapLink from '@/features/station/MapLink.vue'
 import { commonMode } from '@/i18n/catalog'
 import { placeName } from '@/i18n/placeName'
@@ -22,7 +24,8 @@ const passengers = computed(() =>
   journey.passengers.flatMap(({ ticket_ids }) => {
     const tickets = valid(ticket_ids)
     const places = tickets.map(placeText)
-    return tickets[0] ? { first: tickets[0], places: tickets[0].place === 'lap' ? places[0] : places.join(' → '), isUsed: tickets.every(({ checked_in }) => checked_in) } : []
+    const extras = [...new Set(tickets.flatMap((ticket) => ticket.extras?.filter(isSelectable).map(nameOf) ?? []))]
+    return tickets[0] ? { first: tickets[0], extras, places: tickets[0].place === 'lap' ? places[0] : places.join(' → '), isUsed: tickets.every(({ checked_in }) => checked_in) } : []
   }),
 )
 </script>
@@ -57,10 +60,10 @@ const passengers = computed(() =>
           </template>
         </JourneyItinerary>
         <ul class="mt-3 divide-y divide-line border-t border-line">
-          <li v-for="{ first, places, isUsed } in passengers" :key="first.ticket_id" class="flex flex-wrap items-baseline justify-between gap-x-4 py-2">
+          <li v-for="{ first, extras, places, isUsed } in passengers" :key="first.ticket_id" class="flex flex-wrap items-baseline justify-between gap-x-4 py-2">
             <span class="min-w-0 wrap-anywhere">
               <bdi class="font-medium">{{ first.passenger.name }}</bdi>
-              <span class="ms-2 text-sm text-muted">{{ ticketTypeName(first) }}{{ isUsed ? ` · ${$t('ticket.checkedIn')}` : '' }}</span>
+              <span class="ms-2 text-sm text-muted">{{ [ticketTypeName(first), ...extras, ...(isUsed ? [$t('ticket.checkedIn')] : [])].join(' · ') }}</span>
             </span>
             <span>{{ places }}</span>
           </li>

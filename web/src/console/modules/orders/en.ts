@@ -10,7 +10,7 @@ export default {
   behind: 'The order index is being updated, so the results may be incomplete.',
   reference: 'Reference',
   changeOrder: 'Change {reference}',
-  extrasOrder: 'Extras {reference}',
+  extrasOrder: 'Reissue {reference}',
   reissued: 'Reissued',
   created: 'Ordered',
   journey: 'Journey',
@@ -51,7 +51,7 @@ export default {
     more: 'Show more orders',
     groups: { orders: 'Orders', customers: 'Customers', trains: 'Services', pages: 'Pages' },
   },
-  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Extras changed from' },
+  summary: { heading: 'Summary', id: 'Booking ID', total: 'Current tickets', due: 'To pay', payBy: 'Pay by', replaces: 'Changed from', replacesExtras: 'Reissued from' },
   tickets: {
     heading: 'Tickets',
     number: 'Ticket number',

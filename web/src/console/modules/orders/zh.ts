@@ -8,7 +8,7 @@ export default {
   behind: '订单索引正在更新，结果可能不完整。',
   reference: '预订号',
   changeOrder: '改签单 {reference}',
-  extrasOrder: '附加服务单 {reference}',
+  extrasOrder: '重新出票 {reference}',
   reissued: '已换发',
   created: '下单时间',
   journey: '行程',
@@ -49,7 +49,7 @@ export default {
     more: '查看更多订单',
     groups: { orders: '订单', customers: '客户', trains: '班次', pages: '页面' },
   },
-  summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自', replacesExtras: '附加服务变更自' },
+  summary: { heading: '概要', id: '原始订单号', total: '当前票款', due: '待支付', payBy: '支付截止', replaces: '改签自', replacesExtras: '重新出票自' },
   tickets: {
     heading: '车票',
     number: '票号',
