@@ -34,7 +34,7 @@ operations:
     route: POST /api/v1/party-scans
     summary: List the tickets that a boarding pass stands for
     description: "Its booking's valid tickets on `departure_id`, or else on the departure that leaves nearest to now. It checks nobody in.
-      Refusals: `ticket_invalid`, `already_refunded`, `other_departure`."
+      Refusals: `ticket_invalid`, `already_refunded`, `other_departure`, and `departure_cancelled` for the nearest."
     permission: {zh: 查看乘车凭证的乘客, en: Look up a boarding pass, roles: [gate]}
     pool: readers
     body: PartyScan

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Clock, hour, removeClockFiles } from '../compat/lib/clock.mjs'
+import { compensationScheme } from '../walk/company.mjs'
 import { CoachCompany } from './coach-company.mjs'
 import { missingTexts, overlaps, pagesOf } from './pdf-text.mjs'
 import { outcomeOf } from './phone-shop.mjs'
@@ -71,7 +72,8 @@ async function addInfant(company, berg) {
   const after = await berg.booking()
   company.same('for nothing, with the same seats and prices', [await seats(), after.money.paid, after.money.refunded], [before, money.paid, money.refunded])
   company.same('and travels with the family both ways', after.journeys.map(({ passengers }) => passengers.map(({ on_lap }) => on_lap).sort().join()), Array(2).fill('false,false,false,false,true'))
-  company.same('but not twice', outcomeOf(await add('Bernd Berg', 'Emil Berg')), 'duplicate_passenger')
+  company.same('the calendar still has one event for each leg', String(await berg.file('calendar.ics')).split('BEGIN:VEVENT').length - 1, 4)
+  company.same('it is not added twice', outcomeOf(await add('Bernd Berg', 'Emil Berg')), 'duplicate_passenger')
   company.same('two adults hold two infants, and no third', [outcomeOf(await add('Bernd Berg', 'Fritz Berg')), outcomeOf(await add('Anna Berg', 'Greta Berg'))], [201, 'too_many_lap_children'])
 }
 
@@ -143,6 +145,8 @@ export async function drill(check) {
   const [, onward] = await kern.idsOf('Karl Kern')
   await company.must('POST', `admin/departures/${kern.legs[0].departure_id}/cancel`, { keep_tickets: true })
   company.same('no infant joins the rest of a broken journey', outcomeOf(await kern.call('POST', `orders/${kern.id}/infants`, { ticket_ids: [onward], passenger: { name: 'Kai Kern', type: 'child' } })), 'departure_cancelled')
+  const waiting = await company.as(company.token, 'POST', 'party-scans', { barcode: barcodeOnPage(folder, await kern.file('boarding-passes.pdf'), 1) })
+  company.same('nor does a gate use up its next leg', outcomeOf(waiting), 'departure_cancelled')
   company.same('whoever has boarded keeps the name', await rename(aboard, 'Somebody Else'), 'name_change_closed')
 
   await restartAt(leaves + 20 * hour)
@@ -159,6 +163,12 @@ export async function drill(check) {
   const late = await Party.book(company, 'late@example.org', [{ departure_id: nextCoach.departure_id, from: 'MUC', to: 'SZG', class: 'seat' }], family.slice(0, 1))
   await restartAt(Date.parse(nextCoach.departs_at) - hour)
   await company.becomes('with a shorter notice, a late booking gets its reminder too', () => reminders(late).length, 1)
+
+  await company.must('PUT', 'admin/compensation/scheme', compensationScheme)
+  await company.must('POST', `admin/departures/${berg.legs[3].departure_id}/delay`, { minutes: 90 })
+  await restartAt(leaves + 5 * 24 * hour)
+  const { journeys } = await company.must('GET', `admin/bookings/${berg.id}/compensation`)
+  company.same('a late family and its added infants have one claim', journeys.map(({ passengers }) => passengers), [5])
 
   await company.must('PATCH', 'admin/catalog/settings', { values: { 'identity-documents': 'required' } })
   company.same('tickets by identity document have no boarding pass', [(await choir.booking()).boarding_pass, outcomeOf(await choir.call('GET', `bookings/${choir.id}/boarding-pass.svg`))], [undefined, 'unknown_ticket'])

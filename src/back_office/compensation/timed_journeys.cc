@@ -60,11 +60,26 @@ class promise_finder {
            (was_free && change.created_at >= route_of(old).current().from.at - kSameTravelDay);
   }
 
+  // An added infant has the promise that the adult had on that leg.
+  ticket_id before_reissue(ticket_id id, stored_order const& reissue) const {
+    auto const replaced = ticket_ids_in(reissue.replaces.value().parts());
+    if (id.index < replaced.size()) return replaced[id.index];
+    auto out = replaced.front();
+    for (auto i = std::size_t{0}; i < replaced.size(); ++i) {
+      auto const& adult = reissue.tickets[i];
+      auto const& infant = ticket_of(id);
+      auto const has_same_end = is_arrival_ ? adult.to == infant.to : adult.from == infant.from;
+      if (adult.leg == infant.leg && has_same_end) out = replaced[i];
+    }
+    return out;
+  }
+
   // The ticket that this one replaces, unless the passenger chose other times freely.
   std::optional<ticket_id> promised_before(ticket_id id,
                                            std::vector<departure_id>& departures) const {
     auto const& change = order_in(booking_, id.order);
     if (!change.replaces) return std::nullopt;
+    if (change.replaces->keeps_places) return before_reissue(id, change);
     auto replaced = ticket_ids_in(change.replaces->parts());
     std::ranges::copy(ticket_ids_in(change.replaces->rebooks), std::back_inserter(replaced));
     std::erase_if(replaced,

@@ -1,4 +1,5 @@
 #include "notify/outbox/sms_dispatch.h"
+#include "platform/i18n/operator_translations.h"
 
 #include <utility>
 
@@ -27,7 +28,7 @@ delivery sms_dispatch::route(letter about, std::string sender, std::string const
                    .said = "this number has had too many messages",
                    .retry_after = std::chrono::hours{1}});
     }
-    provider->send(sms_of(message, from),
+    provider->send(sms_of(message, translated(from, message.in)),
                    [if_unclear, then = std::move(done)](receipt got) mutable {
                      then(got.because == receipt::obstacle::unclear
                               ? receipt{.is = if_unclear, .said = kMayHaveBeenSent}

@@ -49,6 +49,7 @@ void take_over_events(std::vector<calendar_leg*> vacated, std::vector<calendar_l
         ++next;
         continue;
       }
+      (*old)->has_moved = (*old)->has_moved || sold_facts_of(**old) != sold_facts_of(*next);
       (*old)->order = next->order;
       (*old)->tickets = next->tickets;
       vacated.erase(old);
@@ -61,6 +62,11 @@ void take_over_events(std::vector<calendar_leg*> vacated, std::vector<calendar_l
 
 std::size_t calendar_leg::first_ticket() const {
   return tickets.front();
+}
+
+// An event that has moved is in calendars already, and must be written to move there too.
+bool calendar_leg::shares_event_with(calendar_leg const& earlier) const {
+  return !has_moved && sold_facts_of(*this) == sold_facts_of(earlier);
 }
 
 std::vector<calendar_leg> calendar_legs(std::span<order_view const> orders) {

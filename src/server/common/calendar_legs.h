@@ -12,9 +12,12 @@ namespace chepiao::api {
 struct calendar_leg {
   ticket_id id;  // the first ticket that the event ever had
   order_view const* order = nullptr;
-  ticket_mask tickets{};  // bit by bit, also those that are gone
+  ticket_mask tickets{};   // bit by bit, also those that are gone
+  bool has_moved = false;  // to another ride than it first stood for
 
   std::size_t first_ticket() const;
+  // Passengers whose tickets are in several orders, as after a change of seats, share the event.
+  bool shares_event_with(calendar_leg const&) const;
 };
 
 // Every event that the booking has had, from its orders, oldest first. A change takes over the id

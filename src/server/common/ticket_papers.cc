@@ -391,6 +391,7 @@ std::optional<std::string> ticket_papers::calendar(std::span<order_view const> o
                                                    instant now,
                                                    std::optional<order_id> only) const {
   auto entries = std::vector<calendar_event>{};
+  auto live = std::vector<std::pair<calendar_leg, std::size_t>>{};  // with the entry's position
   for (auto const& leg : calendar_legs(orders)) {
     auto const& order = *leg.order;
     if (only && order.order != *only) {
@@ -402,9 +403,17 @@ std::optional<std::string> ticket_papers::calendar(std::span<order_view const> o
         entry.tickets.push_back(texts_of(order, i, language));
       }
     }
+    auto const shared = std::ranges::find_if(
+        live, [&](auto const& each) { return leg.shares_event_with(each.first); });
+    if (shared != live.end()) {
+      std::ranges::move(entry.tickets, std::back_inserter(entries[shared->second].tickets));
+      continue;
+    }
     entry.is_cancelled = entry.tickets.empty();
     if (entry.is_cancelled) {
       entry.tickets.push_back(texts_of(order, leg.first_ticket(), language));
+    } else {
+      live.emplace_back(leg, entries.size());
     }
     entries.push_back(std::move(entry));
   }

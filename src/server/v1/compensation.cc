@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -38,12 +39,22 @@ struct late_party {
 
 std::vector<late_party> late_parties(assessed_booking const& booking) {
   auto out = std::vector<late_party>{};
-  for (auto const& journey : booking.late) {
+  // An infant gets nothing, having paid nothing, but that makes no party of its own.
+  auto const is_on_lap = [&](late_journey const& journey) {
+    auto const id = journey.legs.front().tickets.front();
+    return compensation::order_in(booking.stored, id.order).tickets.at(id.index).place ==
+           ticket_place::lap;
+  };
+  auto journeys = std::vector<std::reference_wrapper<late_journey const>>(booking.late.begin(),
+                                                                          booking.late.end());
+  std::ranges::stable_partition(journeys, std::not_fn(is_on_lap));
+  for (late_journey const& journey : journeys) {
     auto const known = std::ranges::find_if(out, [&](late_party const& each) {
       auto const& other = *each.first;
       return other.departure.promised == journey.departure.promised &&
              other.arrival.promised == journey.arrival.promised &&
-             other.departures == journey.departures && other.obstacle == journey.obstacle;
+             other.departures == journey.departures &&
+             (other.obstacle == journey.obstacle || is_on_lap(journey));
     });
     auto& party = known != out.end() ? *known : out.emplace_back(late_party{&journey});
     ++party.passengers;

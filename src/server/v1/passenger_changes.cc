@@ -21,9 +21,13 @@
 namespace chepiao::api::v1 {
 namespace {
 
-// The agency has its own record of the passengers, which it alone changes.
+// A PNR is the agency's own record of the passengers, which it alone changes. Resellers have none.
 bool is_sold_by_agency(request_context const& c, order_id booking) {
-  return c.agencies != nullptr && !agency::audiences_of(*c.agencies, booking).empty();
+  auto const has_pnr = [](agency::disruption_audience const& each) {
+    return each.sale.pnr.has_value();
+  };
+  return c.agencies != nullptr &&
+         std::ranges::any_of(agency::audiences_of(*c.agencies, booking), has_pnr);
 }
 
 struct changeable_name {
@@ -97,7 +101,8 @@ result<void> change_names(request_context const& c, contract::NameChanges const&
 
 async_result<order_response> add_infant(request_context const& c, contract::NewInfant const& body) {
   auto const key = TRY(idempotency_key(c.request));
-  auto const order = TRY(find_stored_order(c, TRY(order_id_in_path(c)), c.caller));
+  auto const id = TRY(order_id_in_path(c));
+  auto const order = TRY(find_stored_order(c, id, c.caller));
   auto const request = TRY(infant_request(c, order, body));
   return submit_extras_change(c, request.command, key, request.meaning);
 }

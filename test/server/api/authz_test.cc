@@ -80,6 +80,7 @@ class authz : public testing::TestWithParam<row> {
       auto const id = order();
       replace(path, "{reference}", id);
       replace(path, "{journey_id}", id + "-1");
+      if (body.contains("{id}")) replace(body, "{id}", id);
     }
     return path;
   }

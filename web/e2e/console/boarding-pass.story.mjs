@@ -26,10 +26,12 @@ export default async function ({ open, step, t, server }) {
   await driver.goto(`/driver?departure=${id}`)
   await visible(driver.button(t('c.driver.scan')))
 
+  const legs = [{ departure_id: id, from: 'MUC', to: 'SZG', class: 'seat', product: 'flex' }]
+  const passOf = async (booking) => (await fetch(`${server.url}/api/v1/bookings/${booking}/boarding-pass.svg`, { headers: { authorization: `Bearer ${buyer.session.token}` } })).text()
   // After the driver's list was loaded.
-  const { order_id } = await buyer.api('POST', '/orders', { legs: [{ departure_id: id, from: 'MUC', to: 'SZG', class: 'seat', product: 'flex' }], passengers: names.map((name) => ({ name })) })
+  const { order_id } = await buyer.api('POST', '/orders', { legs, passengers: names.map((name) => ({ name })) })
   await buyer.api('POST', `/orders/${order_id}/payments`, { method: 'sandbox' })
-  const svg = await (await fetch(`${server.url}/api/v1/bookings/${order_id}/boarding-pass.svg`, { headers: { authorization: `Bearer ${buyer.session.token}` } })).text()
+  const svg = await passOf(order_id)
   const phone = await gate.context.newPage()
   await phone.setContent(`<div style="width: 300px; padding: 20px">${svg}</div>`)
   const barcode = await readBarcode(phone.locator('div'))
@@ -94,6 +96,20 @@ export default async function ({ open, step, t, server }) {
       await driver.page.keyboard.press('Escape')
     })
     assert.equal(await aboard(), 'ABDEF')
+  })
+
+  await step('what the driver has confirmed outlasts a reload, while the server is slow', async () => {
+    const { order_id: choir } = await buyer.api('POST', '/orders', { legs, passengers: Array.from({ length: 20 }, (_, index) => ({ name: `Singer ${String.fromCharCode(65 + index)}` })) })
+    await buyer.api('POST', `/orders/${choir}/payments`, { method: 'sandbox' })
+    await driver.context.route('**/boarding-marks', () => undefined)
+    await holdToCamera(phone, await passOf(choir))
+    await driver.page.bringToFront()
+    await driver.button(t('c.driver.scan')).click()
+    await driver.button(p('board', { count: 20 })).click()
+    const checkedIn = driver.page.locator('[data-boarding=checked_in]').filter({ hasText: 'Singer' })
+    await checkedIn.nth(19).waitFor({ state: 'attached' })
+    await driver.page.reload()
+    await visible(checkedIn.nth(19))
   })
 
   await step('a pass whose party is aboard is refused', async () => {

@@ -169,7 +169,6 @@ export default async function ({ open, step, server, language, device, t }) {
     const { token } = await inbox.email('anna@example.org', 1)
     await page.route('**/api/v1/**', (route) => route.abort())
     await family.goto(`/booking#token=${token}`)
-    await page.locator('main a[href^="/orders/"]').first().click()
     await visible(passes.first().getByRole('img').locator('path'))
     await page.unroute('**/api/v1/**')
   })

@@ -8330,7 +8330,7 @@ export interface paths {
         put?: never;
         /**
          * List the tickets that a boarding pass stands for
-         * @description Its booking's valid tickets on `departure_id`, or else on the departure that leaves nearest to now. It checks nobody in. Refusals: `ticket_invalid`, `already_refunded`, `other_departure`.
+         * @description Its booking's valid tickets on `departure_id`, or else on the departure that leaves nearest to now. It checks nobody in. Refusals: `ticket_invalid`, `already_refunded`, `other_departure`, and `departure_cancelled` for the nearest.
          */
         post: operations["findParty"];
         delete?: never;

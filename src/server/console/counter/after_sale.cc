@@ -225,8 +225,10 @@ result<counter_response> change_extras_for_owner(request_context const& c,
 result<counter_response> add_infant_for_owner(request_context const& c,
                                               result<contract::NewInfant> const& input) {
   auto const target = TRY(others_order_in(c));
-  auto const request = TRY(v1::infant_request(c, target.order, TRY(input)));
-  return finish_after_sale(c, TRY(decide_for_owner(c, request)), {.pay_out = false});
+  auto const body = TRY(input);
+  auto const request = TRY(v1::infant_request(c, target.order, body));
+  auto const decided = TRY(decide_for_owner(c, request));
+  return finish_after_sale(c, decided, {.pay_out = false});
 }
 
 result<contract::CounterResult> pay_out_cash(request_context const& c,

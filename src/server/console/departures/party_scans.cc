@@ -1,10 +1,12 @@
 #include <algorithm>
 #include <chrono>
-#include <utility>
+#include <iterator>
+#include <tuple>
 #include <vector>
 
 #include "retail/documents/ticket_seal.h"
 #include "sales/command/expected_times.h"
+#include "sales/journeys/journeys.h"
 #include "server/common/refusals.h"
 #include "server/common/ticket_papers.h"
 #include "server/console/departures/boarding.h"
@@ -21,7 +23,6 @@ struct party_member {
   std::uint8_t index = 0;
 
   departure_id departure() const { return order->tickets[index].departure; }
-  ticket_route const& route() const { return order->routes.at(index); }
 };
 
 std::vector<party_member> valid_tickets_of(found_booking const& booking) {
@@ -34,14 +35,20 @@ std::vector<party_member> valid_tickets_of(found_booking const& booking) {
   return out;
 }
 
-// The one that leaves nearest to now. Rides that are over or cancelled come last.
-departure_id nearest_departure(std::vector<party_member> const& tickets, instant now) {
-  auto const rank = [now](party_member const& each) {
-    auto const& route = each.route();
-    return std::pair{route.status.cancelled || expected_arrival(route) <= now,
-                     std::chrono::abs(expected_departure(route) - now)};
-  };
-  return std::ranges::min(tickets, {}, rank).departure();
+// Of the leg that leaves nearest to now; those that are over come last. A cancelled leg counts, or
+// a party that waits for it would use up the tickets of its next.
+result<departure_id> nearest_departure(request_context const& c, found_booking const& booking) {
+  auto legs = std::vector<journey_leg>{};
+  for (auto& journey : booking_journeys(booking.orders, c.schedule, c.catalog.limits)) {
+    std::ranges::move(journey.legs, std::back_inserter(legs));
+  }
+  if (legs.empty()) return refuse(refusal_code::already_refunded);
+  auto const nearest = std::ranges::min(legs, {}, [now = c.time.now()](journey_leg const& leg) {
+    return std::tuple{expected_arrival(leg.route) <= now,
+                      std::chrono::abs(expected_departure(leg.route) - now), !leg.runs()};
+  });
+  if (!nearest.runs()) return refuse(refusal_code::departure_cancelled);
+  return nearest.departure;
 }
 
 result<contract::Boarding> find_party(request_context const& c, contract::PartyScan const& body) {
@@ -52,7 +59,8 @@ result<contract::Boarding> find_party(request_context const& c, contract::PartyS
   auto const booking = TRY(load_booking(c, *id, std::nullopt));
   auto const tickets = valid_tickets_of(booking);
   if (tickets.empty()) return refuse(refusal_code::already_refunded);
-  auto const departure = served.value_or(nearest_departure(tickets, c.time.now()));
+  auto const departure =
+      TRY(served ? result<departure_id>{*served} : nearest_departure(c, booking));
   auto out = contract::Boarding{.departure_id = to_text(departure), .tickets = {}};
   for (auto const& each : tickets) {
     if (each.departure() != departure) continue;

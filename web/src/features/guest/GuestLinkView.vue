@@ -3,6 +3,7 @@ import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { asProblem, networkProblem } from '@/api/problem'
 import { useLoad } from '@/composables/useLoad'
+import { readSavedTrips } from '@/features/offline/savedTrips'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useGuestStore } from './guestStore'
@@ -17,7 +18,8 @@ const guest = useGuestStore()
 // Without a network, the link leads to what this device has saved.
 async function openSaved(token: string, error: unknown): Promise<void> {
   if (asProblem(error).code !== networkProblem.code || !guest.orderIds.length) throw error
-  const id = guest.orderIds.find((each) => guest.tokenOf(each) === token)
+  const trips = (await readSavedTrips('guest'))?.trips ?? []
+  const id = guest.orderIds.find((each) => guest.tokenOf(each) === token) ?? (trips.length === 1 ? trips[0]?.booking.booking_id : undefined)
   await router.replace(id ? { name: 'order', params: { id } } : { name: 'orders' })
 }
 

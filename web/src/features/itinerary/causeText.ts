@@ -45,9 +45,10 @@ const seatsAway = (booking: Booking, leg: JourneyLeg): string[] => ticketsOf(boo
 // Passengers are also moved off a train that runs, if its new vehicle is smaller. That never takes the seat of an extra.
 function moves(booking: Booking, leg: JourneyLeg): string[] {
   const isMoved = leg.fee_free && seatsAway(booking, leg).length === 0
-  const old = replacedBy(booking, leg).filter((each) => each.status === 'cancelled' || (isMoved && each.departure_id !== leg.departure_id))
-  // The part before a breakdown stays on its departure, and only the rest is cancelled.
-  if (old.some((each) => each.departure_id === leg.departure_id)) return []
+  const replaced = replacedBy(booking, leg)
+  // A ticket that stays on its departure has not moved: the part before a breakdown, or one that is reissued with other legs.
+  if (replaced.some((each) => each.departure_id === leg.departure_id)) return []
+  const old = replaced.filter((each) => each.status === 'cancelled' || isMoved)
   const cancelled = old.filter(({ status }) => status === 'cancelled').map((each) => ({ ...each, from: leg.from }))
   return old.length ? [...cancelled.map((each) => sentence('not_running', each)), sentence('moved', leg)] : []
 }

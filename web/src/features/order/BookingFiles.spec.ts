@@ -18,7 +18,7 @@ it('saves the tickets in the language of the page, and the journey', async () =>
     await button.trigger('click')
     await flushPromises()
   }
-  expect(file.mock.calls).toEqual([['abc', 'tickets.pdf', 'en'], ['abc', 'calendar.ics', 'en']])
+  expect(file.mock.calls).toEqual([['abc', 'tickets.pdf', 'en', undefined], ['abc', 'calendar.ics', 'en', undefined]])
   expect(vi.mocked(saveFile).mock.calls).toEqual([[content, 'K7QM2XPD.pdf'], [content, 'K7QM2XPD.ics']])
 })
 

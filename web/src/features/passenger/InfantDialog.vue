@@ -5,7 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { Booking, NewPassenger, Schemas } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
-import { orderIdOf } from '@/features/itinerary/bookingTickets'
+import { isBroken, orderIdOf } from '@/features/itinerary/bookingTickets'
 import { placeName } from '@/i18n/placeName'
 import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
@@ -22,7 +22,8 @@ const emit = defineEmits<{ close: [] }>()
 const { t } = useI18n()
 // Read once: the booking changes with each order that is done.
 const laps = freeLaps(booking)
-const adult = ref('0')
+// A second infant is likely on another lap.
+const adult = ref(String(Math.min(laps[0]?.journeys[0]?.journey.passengers.filter(({ on_lap }) => on_lap).length ?? 0, laps.length - 1)))
 const infant = ref<NewPassenger>({ ...blankPassenger(), type: 'child' })
 const errors = ref<PassengerErrors>({})
 // If one order fails, only it and those after it are tried again.
@@ -56,12 +57,13 @@ async function confirm(): Promise<void> {
     <form class="space-y-3" novalidate @submit.prevent="confirm">
       <p class="text-muted">{{ t('infant.text') }}</p>
       <div :inert="doneOrders.length > 0" class="space-y-3">
-        <PassengerForm v-model="infant" :n="1" :heading="t('passenger.types.infant')" has-fixed-type :errors="errors" :problem="isAtField ? problem : undefined" />
+        <PassengerForm v-model="infant" :n="1" :heading="t('infant.heading')" has-fixed-type :errors="errors" :problem="isAtField ? problem : undefined" />
         <UiSelect v-if="laps.length > 1" v-model="adult" :label="t('infant.adult')" :options="laps.map(({ name }, index) => ({ value: String(index), text: name }))" />
       </div>
       <ul class="list-inside list-disc font-medium">
         <li v-for="{ journey } in journeys" :key="journey.journey_id">{{ placeName(journey.from) }} → {{ placeName(journey.to) }}</li>
       </ul>
+      <p v-if="booking.journeys.some((each) => each.progress !== 'not_begun' || isBroken(each))" class="text-sm text-warn">{{ t('infant.notAll') }}</p>
       <p v-if="doneOrders.length && problem" role="status" class="font-medium text-warn">{{ t('infant.partlyDone') }}</p>
       <p v-if="problem?.code === 'duplicate_passenger'" role="alert" class="font-medium text-danger">{{ t('infant.duplicate') }}</p>
       <UiProblem v-else-if="!isAtField" :problem="problem" />

@@ -146,7 +146,7 @@ export default {
     waitlistEnded: 'This waitlist request ended without seats. Any deposit is refunded.',
     neverPaid: 'This booking was never paid, and its seats were released.',
     cardNeverPaid: 'This order was never paid.',
-    reissued: 'Tickets were reissued with different extras, for the same seats. Print the current ones if the passenger has the old.',
+    reissued: 'Tickets were reissued for the same seats. Print the current ones if the passenger has the old.',
     replaced: 'Earlier tickets for {trains} were changed, or moved to another departure. The old barcode stays valid after a move, but not after a change. Print the current tickets if the passenger has the old ones.',
     unpaidChange: 'A change awaits payment until {time}, online or at a counter. The booking stays as it was until then.',
     used: '{count} ticket has been checked in, so it cannot be refunded or changed. | {count} tickets have been checked in, so they cannot be refunded or changed.',

@@ -6,6 +6,7 @@ import { CircleCheck, CircleX } from 'lucide-vue-next'
 import UiButton from '@/ui/UiButton.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
 import type { BoardingTicket } from './api'
+import { bySeat } from './bySeat'
 import { useGateText } from './useGateText'
 import type { PartyVerdict } from './verdict'
 
@@ -16,7 +17,7 @@ const { t } = useI18n()
 const text = useGateText()
 const leavesAt = ({ departs_at }: BoardingTicket): number => Date.parse(departs_at ?? '') || 0
 const first = party.tickets.reduce((earliest, each) => (leavesAt(each) < leavesAt(earliest) ? each : earliest))
-const waiting = party.tickets.filter(({ checked_in }) => !checked_in)
+const waiting = party.tickets.filter(({ checked_in }) => !checked_in).sort(bySeat)
 // A ticket from a later stop is a change of seats, or somebody who joins there.
 const ticked = ref(waiting.filter((each) => leavesAt(each) === leavesAt(first)).map(({ ticket_id }) => ticket_id))
 
@@ -37,7 +38,7 @@ const rows = computed(() => {
 })
 
 const details = (ticket: BoardingTicket): string =>
-  [nameOf?.(ticket) && text.place(ticket), text.passenger(ticket), text.fare(ticket), text.extras(ticket), text.route(ticket) !== text.route(first) && text.route(ticket)].filter(Boolean).join(' · ')
+  [nameOf?.(ticket) && text.place(ticket), ticket.place === 'lap' ? t('passenger.types.infant') : text.passenger(ticket), text.fare(ticket), text.extras(ticket), text.route(ticket) !== text.route(first) && text.route(ticket)].filter(Boolean).join(' · ')
 </script>
 
 <template>

@@ -18,6 +18,7 @@ export default {
     already_refunded: 'Refunded or changed',
     other_departure: 'For another departure',
     pass_not_reserved: 'This pass has no seat reserved on this departure',
+    departure_cancelled: 'The departure of this ticket is cancelled',
     party_boarded: 'Everybody on this boarding pass is already checked in',
     party_not_listed: 'This boarding pass has no valid ticket for this departure',
     check_in_closed: 'Not valid at this time',

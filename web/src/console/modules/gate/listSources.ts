@@ -1,7 +1,8 @@
 // The two sources of boarding lists: a gate's has no names, and a driver's has.
 import { serviceTitle } from '@/features/journey/serviceTitle'
 import { api } from '@/api/endpoints'
-import { gateApi, type DriverDeparture } from './api'
+import { gateApi } from './api'
+import { bySeat } from './bySeat'
 import type { BoardingList, DepartureSummary } from './gateStorage'
 import { closesAfterMs } from './verdict'
 
@@ -22,8 +23,7 @@ export async function gateList(id: string): Promise<ListContent> {
 
 export async function driverList(id: string): Promise<ListContent> {
   const run = await gateApi.driverDeparture(id)
-  const place = ({ ticket }: DriverDeparture['passengers'][number]): string => (ticket.seat ? `0 ${ticket.coach} ${ticket.seat}` : '1')
-  run.passengers.sort((a, b) => place(a).localeCompare(place(b), 'en', { numeric: true }))
+  run.passengers.sort((a, b) => bySeat(a.ticket, b.ticket))
   const served = run.stops.filter((stop) => stop.served)
   const [first, last] = [served[0] ?? run.stops[0]!, served.at(-1) ?? run.stops.at(-1)!]
   const departure = { id, service: serviceTitle(run), from: first.station, to: last.station, departsAt: first.scheduled_at, closesAt: Date.parse(run.closes_at) }

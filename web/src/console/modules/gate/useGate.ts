@@ -1,5 +1,5 @@
 import { shallowReactive, shallowRef } from 'vue'
-import { promiseTimeout } from '@vueuse/core'
+import { promiseTimeout, until } from '@vueuse/core'
 import { newKey } from '@/api/key'
 import { ApiError, asProblem, networkProblem } from '@/api/problem'
 import { gateApi, type BoardingTicket } from './api'
@@ -29,6 +29,8 @@ const barcodeMax = 1024
 const serverTimeoutMs = 3000
 // And at the door of a bus no longer than this, if the list can decide.
 const onBoardTimeoutMs = 1000
+// And this much longer for each member of a party.
+const markTimeoutMs = 200
 // As many requests as a browser sends at once, so that none waits out its time in a queue.
 const partyBatch = 6
 
@@ -41,9 +43,13 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   const offline = useOfflineStore()
   const scans = shallowRef<Scan[]>([])
   let count = 0
+  // A boarding pass is verified once for its whole party.
+  let verified: { barcode: string; keys: unknown; claims: Claims | undefined } | undefined
 
   function claimsOf({ barcode, ticketId }: CheckIn): Claims | undefined {
-    const claims = verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
+    const keys = offline.lists.at(-1)?.keys
+    if (verified?.barcode !== barcode || verified.keys !== keys) verified = { barcode, keys, claims: verifyTicket(barcode, keys ?? []) }
+    const { claims } = verified
     return claims && 'bookingId' in claims ? { ...claims, ticketId } : claims
   }
 
@@ -81,8 +87,8 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
   }
 
   function askServer(scan: CheckIn): Promise<TicketVerdict> {
-    const body = { barcode: scan.barcode, ticket_id: scan.ticketId }
-    const request = onBoard ? gateApi.scanOnBoard(served()!, body, scan.key) : gateApi.checkIn({ ...body, departure_id: served() }, scan.key)
+    const { barcode, key, ticketId } = scan
+    const request = onBoard ? gateApi.scanOnBoard(served()!, barcode, key) : gateApi.checkIn({ barcode, ticket_id: ticketId, departure_id: served() }, key)
     return ask(request, onBoard && isSettledByList(claimsOf(scan), state()) ? onBoardTimeoutMs : serverTimeoutMs, async (ticket): Promise<TicketVerdict> => {
       // So that a repeat is caught if the network goes next. The check-in itself is safe on the server.
       if (offline.lists.length > 0) await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString() }).catch(() => undefined)
@@ -161,16 +167,30 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
     finish(scan, await admitOffline(scan, ticket))
   }
 
+  // A driver's choice is stored at once, so that it outlasts a reload. The server's verdicts count if they come soon.
+  async function boardByList(members: CheckIn[]): Promise<TicketVerdict[]> {
+    const verdicts = await Promise.all(members.map(judgeLocally))
+    const storedOf = (index: number) => offline.scans.find(({ ticket }) => ticket.ticket_id === members[index]?.ticketId)
+    const isSent = () => verdicts.every(({ kind }, index) => kind !== 'admit' || !storedOf(index)?.unsent)
+    await until(() => !offline.isOnline || isSent()).toBe(true, { timeout: serverTimeoutMs + members.length * markTimeoutMs })
+    return Promise.all(verdicts.map(async (verdict, index): Promise<TicketVerdict> => {
+      const stored = storedOf(index)
+      if (verdict.kind !== 'admit' || !stored?.conflict) return verdict
+      await offline.dismiss({ ...stored, state: 'expected' })
+      return { kind: 'refuse', problem: stored.conflict }
+    }))
+  }
+
   // Each is judged like a single ticket.
   async function board(scan: Scan, chosen: readonly BoardingTicket[]) {
     const party = scan.verdict
     if (party?.kind !== 'party' || party.results) return
+    const members = chosen.map(({ ticket_id }) => ({ barcode: scan.barcode, key: newKey(), ticketId: ticket_id }))
     const verdicts: TicketVerdict[] = []
     const progress = (): Verdict => ({ ...party, results: chosen.map((ticket, index) => ({ ticket, verdict: verdicts[index] })) })
-    while (verdicts.length < chosen.length) {
+    while (verdicts.length < members.length) {
       scan.verdict = progress()
-      const batch = chosen.slice(verdicts.length, verdicts.length + partyBatch)
-      verdicts.push(...(await Promise.all(batch.map(({ ticket_id }) => checkIn({ barcode: scan.barcode, key: newKey(), ticketId: ticket_id })))))
+      verdicts.push(...(await (onBoard ? boardByList(members) : Promise.all(members.slice(verdicts.length, verdicts.length + partyBatch).map(checkIn)))))
     }
     finish(scan, progress())
   }

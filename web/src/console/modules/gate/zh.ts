@@ -16,6 +16,7 @@ export default {
     already_refunded: '该车票已退票或已改签',
     other_departure: '不是本班次的车票',
     pass_not_reserved: '该通票未预订本班次的座位',
+    departure_cancelled: '该车票的班次已停运',
     party_boarded: '该乘车凭证的乘客均已检票',
     party_not_listed: '该乘车凭证没有本班次的有效车票',
     check_in_closed: '当前不在检票时间内',
