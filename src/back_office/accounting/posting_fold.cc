@@ -176,9 +176,19 @@ void posting_fold::sell_tickets(order_id id, posted_order& order) {
   }
 }
 
-// The order's fees are rounded once, as on its invoice.
+// The order's fees are rounded once, as on its invoice. Those of a pass have all of its rates.
 void posting_fold::keep_fee(posted_order& order, minor_units fee) {
   if (fee == minor_units{}) return;
+  if (order.pass) {
+    auto const post_fees = [&](int sign) {
+      for (auto const& line : share_of_lines(order.pass->lines, order.fees)) {
+        books_.sell(order, account_role::fees, line, std::nullopt, sign);
+      }
+    };
+    post_fees(-1);
+    order.fees += fee;
+    return post_fees(1);
+  }
   auto const before = tax_line_of(order.fee_rate, order.fees);
   order.fees += fee;
   auto const after = tax_line_of(order.fee_rate, order.fees);
