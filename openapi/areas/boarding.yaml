@@ -37,6 +37,7 @@ operations:
       Refusals: `ticket_invalid`, `already_refunded`, `other_departure`, and `departure_cancelled` for the nearest."
     permission: {zh: 查看乘车凭证的乘客, en: Look up a boarding pass, roles: [gate]}
     pool: readers
+    askedAgain: same
     body: PartyScan
     responses:
       200: {description: In the order of the booking., schema: Boarding}

@@ -113,7 +113,7 @@ async function checkChart(o) {
   await o.hold(id, 'AAA', 'CCC', o.people(1), seat('02', '1F'))
   await o.operate(id, 'block', { ...seat('02', '2F'), from: 'BBB' })
   const picture = draw(String(await o.call('GET', `orders/${first.order_id}/tickets/1/qr.svg`)), join(o.folder, 'qr.pgm'))
-  await o.call('POST', 'checkins', { barcode: execFileSync('ZXingReader', ['-bytes', picture], { encoding: 'utf8' }) })
+  await o.call('POST', 'checkins', { barcode: execFileSync('ZXingReader', ['-format', 'QRCode', '-bytes', picture], { encoding: 'utf8' }) })
 
   const chart = await o.get(id, 'chart')
   o.same('the chart has each live ticket, by seat', rides(chart), ['01/1A 0-1 checked_in', '01/1A 1-2 sold', '02/1F 0-2 held', 'standing 0-2 sold', 'lap 1-2 sold'])

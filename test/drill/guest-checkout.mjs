@@ -40,7 +40,7 @@ async function withoutDocuments(check, { call, hold, buy, leg, server, tokens, n
   check('nor the view of staff', staffView.body.passengers.every(({ document_type }) => document_type === null), staffView.text)
   const boarding = await buy(tokens.ana, nextTrain.slice(0, 10) === day(0) ? 0 : 1, [alex])
   const picture = draw((await call('GET', `orders/${boarding.order_id}/tickets/1/qr.svg`, undefined, tokens.ana)).text, join(server.data, '..', 'qr.pgm'))
-  const gate = await call('POST', 'checkins', { barcode: execFileSync('ZXingReader', ['-bytes', picture], { encoding: 'utf8' }) }, tokens.head)
+  const gate = await call('POST', 'checkins', { barcode: execFileSync('ZXingReader', ['-format', 'QRCode', '-bytes', picture], { encoding: 'utf8' }) }, tokens.head)
   check('the gate takes such a ticket', gate.status < 300, gate.text)
   await buy(tokens.ana, 3, [traveller(1), { name: 'Sam Smith', type: 'child' }])
   const saved = (await call('GET', 'me/travellers', undefined, tokens.ana)).body.travellers

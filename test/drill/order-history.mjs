@@ -127,7 +127,7 @@ async function sell(shop, folder) {
   const before = {}
   for (const [name, path] of Object.entries(orders)) before[name] = await shop.order(path)
   const picture = draw((await shop.call('GET', `${orders.today}/tickets/1/qr.svg`)).text, join(folder, 'qr.pgm'))
-  const barcode = execFileSync('ZXingReader', ['-bytes', picture], { encoding: 'utf8' })
+  const barcode = execFileSync('ZXingReader', ['-format', 'QRCode', '-bytes', picture], { encoding: 'utf8' })
   return { orders, before, barcode, todayPdf: await shop.pdfText(orders.today) }
 }
 

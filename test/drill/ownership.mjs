@@ -51,6 +51,7 @@ async function objectsOf(branches) {
     [/orders\/\{id\}\/pass\b/, { id: pass.order_id }],
     [/orders\/\{id\}\/voucher\b/, { id: gift.order_id }],
     [/orders\/\{id\}\/vouchers/, { id: order.order_id, body: { code } }],
+    [/orders\/\{id\}\/infants/, { id: order.order_id, body: { ticket_ids: [order.tickets[0].ticket_id], passenger: { name: 'Baby', type: 'child' } } }],
     [/orders\/\{id\}\/extras/, { id: order.order_id, body: { tickets: [{ ticket_id: order.tickets[0].ticket_id, extras: [] }] } }],
     [/(^|\/)orders\/\{id\}/, { id: order.order_id, n: '1' }],
     [/^(admin\/agency\/)?tasks\/\{id\}/, { id: task.task_id }],

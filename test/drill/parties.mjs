@@ -38,7 +38,7 @@ function barcodeOnPage(folder, pdf, page) {
   const dots = (points) => String(Math.round((points * 150) / 72))
   const image = join(folder, 'page.pgm')
   writeFileSync(image, execFileSync('pdftoppm', ['-gray', '-r', '150', '-f', page, '-l', page, '-x', dots(393), '-y', dots(32), '-W', dots(170), '-H', dots(170), '-'].map(String), { input: pdf }))
-  return execFileSync('ZXingReader', ['-bytes', image], { encoding: 'utf8' })
+  return execFileSync('ZXingReader', ['-format', 'Aztec', '-bytes', image], { encoding: 'utf8' })
 }
 
 async function checkPrinted(company, folder, party, what) {
