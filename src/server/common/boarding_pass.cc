@@ -72,7 +72,7 @@ class journey_printer {
     // An imported booking has had its invoice.
     if (!is_of_imported_booking(papers_.people, booking_.orders.front())) {
       for (auto const& [label, amount] : included_taxes(taxes_, money, in_)) {
-        out_.notes.push_back(label + ' ' + amount);
+        out_.notes.push_back(fmt::format("{} {}", label, amount));
       }
     }
     std::ranges::move(conditions_, std::back_inserter(out_.notes));

@@ -26,9 +26,9 @@ TEST(words, of_a_journey_name_each_train_once) {
   auto const world = test::two_trains();
   auto order = order_view{};
   order.routes = {route_on(world, 0), route_on(world, 0), route_on(world, 1)};
-  EXPECT_EQ(journey_of(world.schedule, order, ~std::uint64_t{0}, language::zh),
+  EXPECT_EQ(journey_of(world.schedule, order, ticket_mask::all(), language::zh),
             "G1 Aton – Bton, 2026-11-22 08:00; G2 Bton – Cton, 2026-11-22 10:00");
-  EXPECT_EQ(journey_of(world.schedule, order, 0b100, language::zh),
+  EXPECT_EQ(journey_of(world.schedule, order, ticket_bit(2), language::zh),
             "G2 Bton – Cton, 2026-11-22 10:00");
 }
 
@@ -37,16 +37,17 @@ TEST(words, of_a_journey_name_stations_in_the_language_of_the_message) {
   world.schedule.stations[0].name_en = "Aton Central";
   auto order = order_view{};
   order.routes = {route_on(world, 0)};
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::en),
+  EXPECT_EQ(journey_of(world.schedule, order, ticket_bit(0), language::en),
             "G1 Aton Central – Bton, 2026-11-22 08:00");
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::zh), "G1 Aton – Bton, 2026-11-22 08:00");
+  EXPECT_EQ(journey_of(world.schedule, order, ticket_bit(0), language::zh),
+            "G1 Aton – Bton, 2026-11-22 08:00");
 }
 
 TEST(words, of_a_train_whose_route_is_unknown_are_its_day) {
   auto const world = test::two_trains();
   auto order = order_view{};
   order.routes.emplace_back().sold.departure = {service_id{7}, kToday};
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::zh), to_text(kToday));
+  EXPECT_EQ(journey_of(world.schedule, order, ticket_bit(0), language::zh), to_text(kToday));
 }
 
 }  // namespace

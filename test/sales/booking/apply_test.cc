@@ -62,7 +62,7 @@ TEST(fold, needs_nothing_but_the_events) {
   EXPECT_EQ(b.account(account_id{9}).unpaid, 0U);
   EXPECT_EQ(b.account(account_id{9}).open, 1U);
   EXPECT_FALSE(b.next_expiry());
-  auto const seen = b.view(0, order_status::ticketed, 0);
+  auto const seen = b.view(0, order_status::ticketed, {});
   EXPECT_EQ(seen.created_at, kAt);
   EXPECT_EQ(seen.tickets[1], ticket(1, 0, 2));
 }
@@ -81,7 +81,7 @@ TEST(fold, refunds_return_money_and_keep_the_fee) {
   EXPECT_EQ(b.order(0).status, order_status::refunded);
   EXPECT_EQ(b.live_tickets(), 0U);
   // What was told in between stays what it was.
-  EXPECT_EQ(b.view(0, order_status::ticketed, 0b10).returned, minor_units{900});
+  EXPECT_EQ(b.view(0, order_status::ticketed, ticket_bits(0b10)).returned, minor_units{900});
   EXPECT_EQ(b.view(0, order_status::refunded, ticket_bits(0b11)).returned, minor_units{1'900});
 }
 
