@@ -35,6 +35,7 @@ actions:
   waiveFee: {en: "{refund/refunded} [{refund}|tickets] of booking {booking} without a fee", zh: "为预订 {booking} 免费退票[，退款 {refund}]"}
   changeAnyOrder, changeAnyBooking: {en: "{change/changed} a journey of booking {booking}", zh: "为预订 {booking} 办理改签"}
   changeAnyExtras: {en: "{change/changed} the extras of booking {booking}", zh: "变更预订 {booking} 的附加服务"}
+  addAnyInfant: {en: "{add/added} an infant to booking {booking}", zh: "为预订 {booking} 添加婴幼儿"}
   voidSale: {en: "{void/voided} the sale of booking {booking}[, giving back {refund}]", zh: "作废预订 {booking}[，退款 {refund}]"}
   returnFee: {en: "{give/gave} back [{refund} of the fees|fees] of booking {booking}", zh: "退还预订 {booking} 的手续费[ {refund}]"}
   setTenders: {en: "{change/changed} the accepted tenders", zh: "修改收款方式"}

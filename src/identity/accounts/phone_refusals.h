@@ -10,8 +10,10 @@ namespace chepiao::refusal_code {
 inline constexpr auto kPhoneSignIn = std::to_array<refusal_row>({
     {"sms_unavailable", 409, "目前无法发送短信，请稍后再试或使用邮箱",
      "We cannot send text messages at the moment. Try again later, or use an email address"},
-    {"phone_not_reachable", 422, "无法向此号码发送短信，请换一个手机号或使用邮箱",
-     "We cannot text this number. Use another mobile number, or an email address"},
+    {"phone_not_reachable", 422,
+     "无法向此号码发送短信。请在号码前加上“+”和国家代码，或换一个手机号、使用邮箱",
+     "We cannot text this number. Begin it with + and its country code, or use another mobile "
+     "number or an email address"},
     {"too_many_codes", 429, "短信发送过于频繁，请稍后再试",
      "Too many text messages were requested. Please wait, then try again"},
     {"sms_code_invalid", 422, "短信验证码不正确或已失效",

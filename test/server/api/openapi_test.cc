@@ -82,7 +82,8 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     auto const name = route.method + " " + route.pattern;
     EXPECT_EQ(operation.contains("requestBody"), route.body_max > 0) << name;
     EXPECT_EQ(parameters_of(contract, operation, "path"), captures_of(route.pattern)) << name;
-    auto const changes_nothing = route.pattern.ends_with("quotes") ||
+    auto const changes_nothing = route.pattern == "/api/v1/party-scans" ||
+                                 route.pattern.ends_with("quotes") ||
                                  route.pattern.ends_with("-proposals") ||
                                  route.pattern.ends_with("-checks") ||
                                  route.pattern.ends_with("-searches") ||
@@ -112,6 +113,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern == "/api/v1/me/erasure" || route.pattern.starts_with("/api/v1/admin/sales") ||
         route.pattern.ends_with("/entries") || route.pattern.starts_with("/api/v1/admin/payouts") ||
         route.pattern == "/api/v1/admin/clock/confirm" ||
+        route.pattern.ends_with("/wechat-sheet") ||
         route.pattern.starts_with("/api/v1/payment-notices");
     // Only money needs a key here: tasks have their own, and what else is asked twice is as it was.
     auto const of_agencies =
@@ -128,6 +130,8 @@ TEST(contract, describes_inputs_as_routes_take_them) {
                           route.pattern.starts_with("/api/v1/guest-") ||
                           route.pattern.contains("/invitations") ||
                           route.pattern.starts_with("/api/v1/provider-sign-ins") ||
+                          route.pattern == "/api/v1/sms-codes" ||
+                          route.pattern == "/api/v1/phone-sign-ins" ||
                           route.pattern == "/api/v1/tokens";
     auto const keyed =
         route.method == "POST" && !signs_in && !changes_nothing && !once_only && !of_agencies;

@@ -263,7 +263,7 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.contains("/backups/{") || (r.pattern.ends_with("/backups") && r.method == "POST")) {
     return {{"a backup, where there is no backup job", "nothing", ""}};
   }
-  if (r.pattern.contains("/texts/{language}")) {
+  if (r.pattern.contains("/texts/{language}") || r.pattern.contains("/translations/{language}")) {
     return {{"a language that is not there", "", ""}};
   }
   if (r.pattern.contains("/invitations/{id}") || r.pattern.ends_with("/invitations/preview") ||
