@@ -42,7 +42,7 @@ export default async function ({ open, step, server, language, device, t }) {
     const staff = await open({ username: 'staff' })
     await staff.page.goto(`${server.url}/console/shop/search-box`)
     await staff.page.locator('main select').selectOption(language)
-    const code = staff.page.locator('pre', { hasText: language === 'zh' ? '&#' : t('search.submit') })
+    const code = staff.page.locator('pre', { hasText: t('search.submit').replace(/[^ -~]/gu, (character) => `&#${character.codePointAt(0)};`) })
     const pasted = await code.innerText()
     const { site } = await staff.api('GET', '/admin/connections')
     assert(pasted.includes(`action="${site}/journeys"`), pasted)

@@ -27,6 +27,8 @@ const route = { from: 'MUC', to: 'SZG', classCode: 'seat' }
 
 export default async function ({ open, step, server, t }) {
   const gate = (await signInToApi(server.url, 'staff')).api
+  // It reads single tickets, which a boarding pass folds away. The story `family` has that layout.
+  await gate('PATCH', '/admin/catalog/settings', { values: { 'boarding-passes': 'off' } })
   const buyer = await open({ username: 'demo', options: { serviceWorkers: 'block' } })
   const { page, api, button, field, inspect } = buyer
   const { p, named, dialog, summary, ticketOf, reread, enterNames, book, makeSeniorsWithBicycles, hold, pay, buy, scan, checkIn, confirmRefund, buyCard } = await productSteps(buyer, gate)
