@@ -61,6 +61,7 @@ export default async function ({ open, step, t, server }) {
     assert.equal(await boardOnly(driver, 0, 1, 2), 2)
     await visible(driver.page.getByRole('dialog').getByRole('listitem').first().getByText(t('c.gate.reasons.already_refunded')))
     await driver.inspect('partly')
+    assert.deepEqual(await driver.page.getByRole('dialog').locator('li bdi').allInnerTexts(), [names[2], names[0], names[1]])
     await driver.page.keyboard.press('Escape')
     assert.equal(await aboard(), 'AB')
   })

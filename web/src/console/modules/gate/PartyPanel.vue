@@ -21,6 +21,9 @@ const waiting = party.tickets.filter(({ checked_in }) => !checked_in).sort(bySea
 // A ticket from a later stop is a change of seats, or somebody who joins there.
 const ticked = ref(waiting.filter((each) => leavesAt(each) === leavesAt(first)).map(({ ticket_id }) => ticket_id))
 
+// A refunded passenger leaves the list, but the refusal must still name them.
+const names = new Map(party.tickets.map((ticket) => [ticket.ticket_id, nameOf?.(ticket)]))
+
 const isBusy = computed(() => party.results?.some(({ verdict }) => !verdict))
 const admitted = computed(() => party.results?.filter(({ verdict }) => verdict?.kind === 'admit').length ?? 0)
 const refused = computed(() => (party.results?.length ?? 0) - admitted.value)
@@ -38,7 +41,7 @@ const rows = computed(() => {
 })
 
 const details = (ticket: BoardingTicket): string =>
-  [nameOf?.(ticket) && text.place(ticket), ticket.place === 'lap' ? t('passenger.types.infant') : text.passenger(ticket), text.fare(ticket), text.extras(ticket), text.route(ticket) !== text.route(first) && text.route(ticket)].filter(Boolean).join(' · ')
+  [names.get(ticket.ticket_id) && text.place(ticket), ticket.place === 'lap' ? t('passenger.types.infant') : text.passenger(ticket), text.fare(ticket), text.extras(ticket), text.route(ticket) !== text.route(first) && text.route(ticket)].filter(Boolean).join(' · ')
 </script>
 
 <template>
@@ -62,7 +65,7 @@ const details = (ticket: BoardingTicket): string =>
           <UiSpinner v-else-if="!verdict" class="size-7 shrink-0" />
           <component :is="problem ? CircleX : CircleCheck" v-else class="size-7 shrink-0" :class="problem ? 'text-danger' : 'text-rail'" aria-hidden="true" />
           <span class="min-w-0 wrap-anywhere">
-            <bdi class="block text-xl font-semibold">{{ nameOf?.(ticket) ?? text.place(ticket) }}</bdi>
+            <bdi class="block text-xl font-semibold">{{ names.get(ticket.ticket_id) || text.place(ticket) }}</bdi>
             <span class="block text-muted">{{ details(ticket) }}</span>
             <span v-if="problem" class="block font-semibold text-danger">{{ text.reason(problem) }}</span>
             <span v-else-if="ticket.place !== 'lap' && text.proof(ticket)" class="block font-medium text-warn">{{ text.proof(ticket) }}</span>
