@@ -65,7 +65,7 @@ function filesIn(path) {
 async function startShop() {
   importLine(folder, { seats: 100, files: { 'products.toml': giftCard } })
   writeFileSync(at('MP_verify_abc.txt'), 'abc')
-  const flags = ['--payments', at('payments.toml'), '--wechat-domain-file', at('MP_verify_abc.txt'), ...inbox.flags()]
+  const flags = ['--payments', at('payments.toml'), '--unpaid-orders-per-account', '10', '--wechat-domain-file', at('MP_verify_abc.txt'), ...inbox.flags()]
   if (cluster) {
     assert.equal(run('migrate', '--data', at('data'), '--to', cluster.url, '--key-file', at('cluster.key')).code, 0)
     servers.push(...['leader', 'follower'].map((name) => cluster.node(name, at('cluster.key'), '--allow-no-standby', ...flags)))
@@ -149,6 +149,9 @@ async function checkApi(ana, ben) {
 
   await checks.step('so are a deposit and a gift card', async () => {
     const wish = { departure_id: (await departureOn(client, 'S0', 'S4', day(5))).id, from: 'S0', to: 'S4', class: 'second' }
+    const { coaches } = (await call(undefined, 'GET', `departures/${wish.departure_id}/seats?from=S0&to=S4&class=second`)).body
+    const blocked = await call(ben, 'POST', `admin/departures/${wish.departure_id}/block`, { seats: coaches.map(({ number }) => ({ coach: number })) })
+    assert.equal(blocked.status, 200, blocked.text)
     for (const [path, body] of [['waitlist', { wishes: [wish], passengers: [traveller(++travellers)] }], ['card-orders', { product: 'gift' }]]) {
       const placed = await call(ana, 'POST', path, body)
       assert.equal(placed.status, 201, placed.text)
