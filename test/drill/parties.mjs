@@ -79,16 +79,31 @@ async function addInfant(company, berg) {
 
 async function addInfantLegByLeg(company, legs) {
   const passport = { document_type: 'passport', document_number: 'C01X00T47' }
-  const kern = await Party.book(company, 'kern@example.org', legs, [{ name: 'Karin Kern', ...passport }, { name: 'Karl Kern' }])
+  const kern = await Party.book(company, 'kern@example.org', legs.map((leg) => ({ ...leg, product: 'saver' })), [{ name: 'Karin Kern', ...passport }, { name: 'Karl Kern' }])
   const add = async (ticket, more) => outcomeOf(await kern.call('POST', `orders/${kern.id}/infants`, { ticket_ids: [`${kern.id}-${ticket}`], passenger: { name: 'Kim Kern', type: 'child', ...more } }))
   company.same("an infant cannot have its parent's passport", await add(1, passport), 'duplicate_passenger')
   company.same('one that is added leg by leg is one passenger', [await add(1), await add(3), (await kern.booking()).journeys.map(({ passengers }) => passengers.length)], [201, 201, [3]])
+
+  const refund = async (name) => outcomeOf(await kern.call('POST', `bookings/${kern.id}/refunds`, { ticket_ids: await kern.idsOf(name) }))
+  company.same('it can be taken off again, on a fare without refunds', [await refund('Karl Kern'), await refund('Kim Kern')], ['not_refundable', 200])
 
   const [ticket_id] = await kern.idsOf('Karin Kern')
   const outcomes = []
   for (let i = 0; i < 21; ++i) outcomes.push(outcomeOf(await kern.call('PUT', `bookings/${kern.id}/names`, { passengers: [{ ticket_id, name: `Karin ${'ab'[i % 2]}` }] })))
   company.same('a name is not changed without end', outcomes.slice(19), [204, 'name_change_closed'])
   return kern
+}
+
+// Staff have redirected its emails, so credit could reach the wrong person.
+async function renameAfterRedirection(company, legs) {
+  const team = await Party.book(company, 'team@example.org', legs.slice(0, 1), Array.from({ length: 11 }, (_, i) => ({ name: `Player ${'ABCDEFGHIJK'[i]}` })))
+  await company.must('PUT', `admin/orders/${team.id}/email`, { email: 'coach@example.org' })
+  const { token } = await company.inbox.email('coach@example.org', 1)
+  const tickets = (await company.must('GET', `bookings/${team.id}`, undefined, token)).orders[0].tickets
+  for (const round of 'abcdefghij') {
+    await company.must('PUT', `bookings/${team.id}/names`, { passengers: tickets.map(({ ticket_id, passenger }) => ({ ticket_id, name: passenger.name + round })) }, token)
+  }
+  company.same("a buyer's changes of names hide no correction by staff", (await company.get(`admin/bookings/${team.id}`)).money.no_credit, true)
 }
 
 async function board(company, berg, barcode, stranger) {
@@ -133,6 +148,7 @@ export async function drill(check) {
 
   const rename = await changeNames(company, berg)
   await addInfant(company, berg)
+  await renameAfterRedirection(company, await company.connection('NUE', 'VIE', 10))
   const kern = await addInfantLegByLeg(company, await company.connection('NUE', 'VIE', 9))
 
   const leaves = Date.parse((await berg.validTickets()).find(({ departure_id }) => departure_id === berg.legs[0].departure_id).departs_at)

@@ -34,6 +34,10 @@ result<minor_units> fee_of(
     return minor_units{};
   }
   auto const terms = terms_of(s.rules.schedule, b, o, index);
+  // Its fare keeps no money and no seat, so an infant can always be taken off a ride.
+  auto const is_free_lap =
+      b.ticket(o, index).place == ticket_place::lap && terms.price == minor_units{};
+  if (is_free_lap && now < terms.departs) return minor_units{};
   if (auto const* const rules = rules_of(s.rules, b.ticket(o, index))) {
     return std::max(TRY(refund_fee(*rules, terms, now)), b.offer(b.ticket(o, index))->forfeit);
   }
