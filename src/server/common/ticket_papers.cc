@@ -82,7 +82,7 @@ std::vector<std::string> offer_details(ticket_offer const& offer,
 
 std::string offer_summary(held_ticket const& t, offer_text words) {
   auto parts = words.products(*t.offer);
-  if (!t.offer->passenger.code.empty()) {
+  if (!t.offer->passenger.code.empty() && t.place != ticket_place::lap) {
     parts.insert(parts.begin(), words.name(t.offer->passenger));
   }
   return fmt::format("{}", fmt::join(parts, " · "));

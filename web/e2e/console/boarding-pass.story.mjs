@@ -108,9 +108,10 @@ export default async function ({ open, step, t, server }) {
     await driver.button(t('c.driver.scan')).click()
     await driver.button(p('board', { count: 20 })).click()
     const checkedIn = driver.page.locator('[data-boarding=checked_in]').filter({ hasText: 'Singer' })
-    await checkedIn.nth(19).waitFor({ state: 'attached' })
+    await checkedIn.first().waitFor({ state: 'attached' })
     await driver.page.reload()
-    await visible(checkedIn.nth(19))
+    await visible(checkedIn.first())
+    assert.equal(await checkedIn.count(), 20)
   })
 
   await step('a pass whose party is aboard is refused', async () => {

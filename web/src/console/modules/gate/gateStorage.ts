@@ -1,5 +1,5 @@
 // What gates and drivers keep in IndexedDB. Boarding lists go with the session; scans, which have no names, stay until they are merged.
-import { createStore, del, delMany, entries, set, update, values } from 'idb-keyval'
+import { createStore, del, delMany, entries, set, setMany, update, values } from 'idb-keyval'
 import type { Problem } from '@/api/problem'
 import type { StationRef } from '@/api/types'
 import { userCache } from '@/stores/userCache'
@@ -63,6 +63,8 @@ export const gateStorage = {
 
   scans: () => values<StoredScan>(scanStore),
   saveScan: (scan: StoredScan) => set(scan.ticket.ticket_id, scan, scanStore),
+  // All or none.
+  saveScans: (scans: StoredScan[]) => setMany(scans.map((scan) => [scan.ticket.ticket_id, scan]), scanStore),
   removeScans: (ticketIds: string[]) => delMany(ticketIds, scanStore),
   // Atomic, also between tabs. Returns what is stored afterwards.
   async updateScan(ticketId: string, change: (stored: StoredScan | undefined) => StoredScan): Promise<StoredScan> {

@@ -115,16 +115,26 @@ export const useOfflineStore = defineStore('gate', () => {
     return earlier
   }
 
-  // A driver's action. It counts once it is stored, and is sent in the background.
-  async function mark(ticket: BoardingTicket, action: BoardingAction, key = newKey()) {
+  function withMark(stored: StoredScan | undefined, ticket: BoardingTicket, action: BoardingAction, key: string): StoredScan {
     const at = new Date(now()).toISOString()
     const reference = lists.value.flatMap(({ run }) => run?.passengers ?? []).find((each) => each.ticket.ticket_id === ticket.ticket_id)?.reference
-    const withMark = (stored?: StoredScan): StoredScan => {
-      const earlier = stored?.unsent?.marks ?? []
-      const marks = earlier.at(-1)?.action === action ? earlier : [...earlier, { action, key, at }]
-      return { ticket, reference, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
-    }
-    remember(await gateStorage.updateScan(ticket.ticket_id, withMark))
+    const earlier = stored?.unsent?.marks ?? []
+    const marks = earlier.at(-1)?.action === action ? earlier : [...earlier, { action, key, at }]
+    return { ticket, reference, seenAt: at, state: stateAfter[action], unsent: { driver: session.username, marks } }
+  }
+
+  // A driver's action. It counts once it is stored, and is sent in the background.
+  async function mark(ticket: BoardingTicket, action: BoardingAction, key = newKey()) {
+    remember(await gateStorage.updateScan(ticket.ticket_id, (stored) => withMark(stored, ticket, action, key)))
+    mergeSoon()
+  }
+
+  // A party is stored in one write, so that a reload cannot split it.
+  async function checkInParty(tickets: BoardingTicket[]) {
+    const known = new Map(scans.value.map((scan) => [scan.ticket.ticket_id, scan]))
+    const marked = tickets.map((ticket) => withMark(known.get(ticket.ticket_id), ticket, 'check_in', newKey()))
+    await gateStorage.saveScans(marked)
+    marked.forEach(remember)
     mergeSoon()
   }
 
@@ -222,5 +232,5 @@ export const useOfflineStore = defineStore('gate', () => {
     },
   )
 
-  return { lists, scans, admitted, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, mark, admitPass, merge, dismiss }
+  return { lists, scans, admitted, unsent, conflicts, isOnline, isMerging, mergeProblem, zone, ready, now, prune, download, removeList, addScan, mark, checkInParty, admitPass, merge, dismiss }
 })

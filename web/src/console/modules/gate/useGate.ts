@@ -169,7 +169,14 @@ export function useGate(served: () => string | undefined, announce: (verdict: Ve
 
   // A driver's choice is stored at once, so that it outlasts a reload. The server's verdicts count if they come soon.
   async function boardByList(members: CheckIn[]): Promise<TicketVerdict[]> {
-    const verdicts = await Promise.all(members.map(judgeLocally))
+    const gate = state()
+    const verdicts = members.map((member): TicketVerdict => {
+      const verdict = judgeOffline(claimsOf(member), gate)
+      return verdict.kind === 'admit' && admissionOf(verdict.ticket) ? refusal('already_checked_in', verdict.ticket) : verdict
+    })
+    const admitted = verdicts.flatMap((verdict) => (verdict.kind === 'admit' ? verdict.ticket : []))
+    const isStored = offline.unsent.length < unsentMax && (await offline.checkInParty(admitted).then(() => true, () => false))
+    if (!isStored) return members.map(() => failure('scan_not_saved'))
     const storedOf = (index: number) => offline.scans.find(({ ticket }) => ticket.ticket_id === members[index]?.ticketId)
     const isSent = () => verdicts.every(({ kind }, index) => kind !== 'admit' || !storedOf(index)?.unsent)
     await until(() => !offline.isOnline || isSent()).toBe(true, { timeout: serverTimeoutMs + members.length * markTimeoutMs })
