@@ -28,6 +28,7 @@ held_ticket without_extras(held_ticket t) {
 }  // namespace
 
 cents refund_fee_of(sold_ticket const& t) {
+  if (t.held.place == ticket_place::lap && t.held.price == minor_units{}) return 0;  // on any fare
   auto const percent = fees_of(t.held).refund;
   demand(percent < 100, "a ticket that is not refundable is refunded");
   return std::max(count(t.held.price) * percent / 100, t.forfeit);
