@@ -58,6 +58,7 @@ TEST(host_pnr, shows_a_delay) {
 TEST(host_pnr, shows_the_delay_of_those_who_keep_a_place_in_a_smaller_vehicle) {
   auto world = agency_world();
   world.add({.number = "G5", .stops = {"BJP", "SHH"}, .classes = {{.code = "second", .seats = 1}}});
+  world.schedule.build_index();
   auto office = pnr_office{std::move(world)};
   auto const pnr = office.ticketed();
   office.data("RT" + pnr + "^SS:G103/O/25NOV/BJPSHH/1^OI:S1/P2^TRI:D");

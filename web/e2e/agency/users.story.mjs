@@ -36,7 +36,7 @@ export default async function ({ open, step, t, server }) {
     await admin.inspect('add')
     await field(t('account.username'), dialog).fill('ｌｉ.ｎａ ')
     await press(t('a.users.create'))
-    await page.getByText(t('a.users.reasons.notSelected')).waitFor()
+    await page.getByText(t('a.users.reasons.notSelected')).first().waitFor()
     await button(t('a.users.limits')).click()
     await field(t('a.users.credit')).fill('￥1,000')
     await button(t('c.ui.save'), dialog).click()

@@ -53,7 +53,7 @@ export default {
       old_secret_hours: { label: 'Grace period of a replaced secret', help: 'How long the old secret still works after a new one is generated.' },
     },
     money: {
-      currency: { label: 'Currency', help: 'Of all balances, prices and fares. It must be that of the tickets, and is taken from the timetable when money first moves.' },
+      currency: { label: 'Currency', help: 'Of all balances, prices and fares. It must be that of the tickets. When money first moves, it is set to the currency in which this server sells.' },
       low_balance: { label: 'Low balance warning', help: 'Users are notified when their balance falls below this amount.' },
       bill_all_fares: { label: 'Charge flights without a fare limit', help: 'Such tickets wait for an administrator to charge their fare. Turn it off if your users pay the airline themselves.' },
     },

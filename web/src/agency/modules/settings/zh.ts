@@ -47,7 +47,7 @@ export default {
       old_secret_hours: { label: '旧密钥宽限期', help: '更换密钥后，旧密钥在这段时间内仍然有效。' },
     },
     money: {
-      currency: { label: '币种', help: '余额、价格和票款都用这个币种，须与车票的币种一致。首次有资金变动时取时刻表的币种。' },
+      currency: { label: '币种', help: '余额、价格和票款都用这个币种，须与所售票的币种一致。首次有资金变动时取本系统售票的币种。' },
       low_balance: { label: '余额提醒线', help: '余额低于此金额时通知用户。' },
       bill_all_fares: { label: '无票款上限的机票也收取票款', help: '这类出票转人工核定票款。如果用户自行与航司结算，请关闭。' },
     },

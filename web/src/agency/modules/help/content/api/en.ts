@@ -163,8 +163,13 @@ export default [
     title: 'Cancel a PNR',
     path: '/api/cancel_pnr',
     paragraphs: ['Cancels all passengers and segments, and cannot be undone. A `refund` is credited once.'],
-    table: { head: parameters, rows: [pnr, ['`refund`', 'No', 'For a train: `true` refunds issued tickets, less their fees. Without it a ticketed PNR is refused.']] },
+    table: { head: parameters, rows: [pnr] },
     example: 'cancel_pnr',
+  },
+  {
+    title: 'Refund train tickets',
+    isForRail: true,
+    paragraphs: ['With `refund: true`, cancelling a PNR refunds its issued tickets, less their fees. Without it a ticketed PNR is refused.'],
   },
   {
     title: 'Get a task’s status',

@@ -163,8 +163,13 @@ export default [
     title: '取消 PNR',
     path: '/api/cancel_pnr',
     paragraphs: ['取消全部旅客和全部航段，不能撤销。`refund` 同样退回余额，重复取消不会再退。'],
-    table: { head: parameters, rows: [pnr, ['`refund`', '否', '仅限铁路：为 `true` 时退掉已出的票，并扣除退票费；否则已出票的 PNR 不能取消。']] },
+    table: { head: parameters, rows: [pnr] },
     example: 'cancel_pnr',
+  },
+  {
+    title: '退火车票',
+    isForRail: true,
+    paragraphs: ['取消 PNR 时传 `refund: true`，会退掉已出的票，并扣除退票费；否则已出票的 PNR 不能取消。'],
   },
   {
     title: '查询任务',
