@@ -36,7 +36,10 @@ export default async function ({ open, step, t, server }) {
     await admin.inspect('add')
     await field(t('account.username'), dialog).fill('ｌｉ.ｎａ ')
     await press(t('a.users.create'))
-    await page.getByText(t('a.users.reasons.notSelected')).first().waitFor()
+    // Changing tickets goes with issuing them.
+    const switchedOff = page.getByRole('listitem').filter({ hasText: t('a.users.reasons.notSelected') })
+    for (const type of ['issue_ticket', 'change_ticket']) await switchedOff.filter({ hasText: t(`a.ui.types.${type}`) }).waitFor()
+    assert.equal(await switchedOff.count(), 2)
     await button(t('a.users.limits')).click()
     await field(t('a.users.credit')).fill('￥1,000')
     await button(t('c.ui.save'), dialog).click()
