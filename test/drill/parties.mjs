@@ -73,6 +73,8 @@ async function addInfant(company, berg) {
   company.same('for nothing, with the same seats and prices', [await seats(), after.money.paid, after.money.refunded], [before, money.paid, money.refunded])
   company.same('and travels with the family both ways', after.journeys.map(({ passengers }) => passengers.map(({ on_lap }) => on_lap).sort().join()), Array(2).fill('false,false,false,false,true'))
   company.same('the calendar still has one event for each leg', String(await berg.file('calendar.ics')).split('BEGIN:VEVENT').length - 1, 4)
+  const event = String(await berg.file('calendar.ics?lang=en')).replaceAll('\r\n ', '').split('\\n')
+  company.same('and calls no infant a child', ['Clara Berg', 'Emil Berg'].map((name) => event.find((line) => line.includes(name)).includes('Child')), [true, false])
   company.same('it is not added twice', outcomeOf(await add('Bernd Berg', 'Emil Berg')), 'duplicate_passenger')
   company.same('two adults hold two infants, and no third', [outcomeOf(await add('Bernd Berg', 'Fritz Berg')), outcomeOf(await add('Anna Berg', 'Greta Berg'))], [201, 'too_many_lap_children'])
 }
