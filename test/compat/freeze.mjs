@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder } from '../drill/server.mjs'
+import { closedMonthFiles } from './lib/accounting.mjs'
 import { deliverFrozenEvents } from './lib/event-endpoints.mjs'
 import { Fixture } from './lib/fixture.mjs'
 import { collectNames, serveWithEvents } from './lib/names.mjs'
@@ -43,6 +44,7 @@ async function record(release, scratch) {
   release.writeList('tables', ['server', 'watch'].flatMap((name) => countRows(fixture.unpack(name), name)))
   const server = await serveWithEvents(fixture)
   release.writeJson('responses', await recordResponses(server, fixture.manifest))
+  release.writeJson('closed-month', await closedMonthFiles(server, fixture.manifest))
 
   const knownRoutes = undocumentedRoutes()
   const names = await collectNames({ fixture, server, watch: await fixture.watch(server), adminToken: fixture.manifest.tokens.admin, knownRoutes })

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { onPostgres } from '../drill/postgres.mjs'
 import { newFolder, removeFolder } from '../drill/server.mjs'
+import * as accounting from './checks/accounting.mjs'
 import * as archive from './checks/archive.mjs'
 import * as clients from './checks/clients.mjs'
 import * as customers from './checks/customers.mjs'
@@ -22,7 +23,7 @@ import { dumpFile } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const modules = onPostgres ? [postgres] : [clients, archive, customers, events, operations, orders, products, recovery, reports, stores, usage, names]
+const modules = onPostgres ? [postgres] : [clients, accounting, archive, customers, events, operations, orders, products, recovery, reports, stores, usage, names]
 const scenarios = modules.flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15

@@ -1,5 +1,6 @@
 // The release's PostgreSQL database opens whole, and a node sells on it.
 import assert from 'node:assert/strict'
+import { nextInvoiceSerial, serialOf } from '../lib/accounting.mjs'
 import { assertNone, differences } from '../lib/compare.mjs'
 import { sellTicket } from '../lib/orders.mjs'
 import { Cluster } from '../lib/postgres.mjs'
@@ -25,7 +26,7 @@ export async function postgres(fixture, check) {
     const token = await server.signIn('alice')
     const order = await sellTicket(server, token, 'balance')
     const { invoices } = await server.call(token, 'PUT', `orders/${order.order_id}/invoice`, { name: 'Example Buyer Ltd' })
-    assert.match(invoices[0].number, /-000003$/)
+    assert.equal(serialOf(invoices[0].number), nextInvoiceSerial(manifest))
   })
   await check('the node stops, and verify is clean and counts the new order', async () => {
     assert.equal(await server.stop(), 0, server.process.output)

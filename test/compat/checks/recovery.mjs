@@ -1,8 +1,10 @@
 // Every way of opening the release's data gives the recorded responses.
 import assert from 'node:assert/strict'
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assertNone, differences } from '../lib/compare.mjs'
+import { awaitCopy, connectCopy } from '../lib/offsite.mjs'
+import { sellTicket } from '../lib/orders.mjs'
 import { replay, send } from '../lib/responses.mjs'
 import { query } from '../lib/sqlite.mjs'
 
@@ -122,4 +124,29 @@ export async function restore(fixture, check) {
   const data = mkdtempSync(join(fixture.scratch, 'restored-'))
   await fixture.run('restore', fixture.unpack('backup'), '--data', data)
   await checkCleanStop(fixture, check, await checkResponses(fixture, check, data, responsesFromBackup(fixture)))
+}
+
+export async function offsiteCopy(fixture, check) {
+  const { release, manifest, scratch } = fixture
+  if (!manifest.recovery_key) return // releases before 0.4.0 had no off-site copy
+  const folder = fixture.unpack('offsite')
+  const keyFile = `${folder}.key`
+  writeFileSync(keyFile, manifest.recovery_key)
+  const restoreCopy = async () => {
+    const data = mkdtempSync(join(scratch, 'restored-'))
+    await fixture.run('restore', folder, '--recovery-key-file', keyFile, '--data', data)
+    return data
+  }
+  // The audit log's last entry is the disconnection of the copy; `verify` compares the others with the checkpoint.
+  // The log of signed calls is copied only with a base.
+  const recorded = responsesFromBackup(fixture).filter(({ path }) => !/^(admin\/logbook|agency\/calls)/.test(path))
+  const server = await checkResponses(fixture, check, await restoreCopy(), recorded)
+  await check('the server continues the copy, and a second restore has its new sale', async () => {
+    await connectCopy(server, manifest.tokens.admin, { folder, recovery_key: manifest.recovery_key })
+    await sellTicket(server, manifest.tokens.alice, 'balance')
+    await awaitCopy(server, manifest.tokens.admin)
+    await server.stop('SIGKILL')
+    const { clean, orders } = await fixture.verify(await restoreCopy(), '--all')
+    assert.deepEqual({ clean, orders }, { clean: true, orders: release.readJson('reports').verify_all.orders + 1 })
+  })
 }

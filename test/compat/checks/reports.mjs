@@ -36,6 +36,6 @@ export async function reports(fixture, check) {
     assert.deepEqual([...rides, ...waitlist.rows].filter(({ origin, destination }) => !origin.code || !destination.code), [])
     assert.deepEqual(trains.rows.filter(({ train }) => !train), [])
     assert.equal(pairs.rows.reduce((sum, { revenue }) => sum + revenue.amount, 0), pairs.totals.revenue.amount)
-    assert.equal((await report('segment-load')).totals.tickets, pairs.totals.tickets)
+    assert.equal((await report('segment-load')).totals.tickets, pairs.totals.tickets + (fixture.manifest.imported_tickets ?? 0)) // an import is no sale
   })
 }

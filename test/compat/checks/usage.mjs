@@ -1,5 +1,6 @@
 // The server goes on working with the release's data: old credentials are accepted, and old orders can be paid, used and refunded.
 import assert from 'node:assert/strict'
+import { nextInvoiceSerial, serialOf } from '../lib/accounting.mjs'
 import { day } from '../lib/clock.mjs'
 import { leg, passenger, sellTicket } from '../lib/orders.mjs'
 import { password } from '../lib/server.mjs'
@@ -53,7 +54,7 @@ export async function selling(fixture, check) {
   await check('a new ticket is sold, and its invoice continues the numbering', async () => {
     const order = await sellTicket(server, tokens.alice, 'balance')
     const { invoices } = await alice('PUT', `orders/${order.order_id}/invoice`, { name: 'Example Buyer Ltd' })
-    assert.match(invoices[0].number, /-000003$/)
+    assert.equal(serialOf(invoices[0].number), nextInvoiceSerial(fixture.manifest))
   })
   await check('a printed barcode passes the gate once', async () => {
     const checkIn = async (barcode) => (await server.request(tokens.admin, 'POST', 'checkins', { barcode })).status

@@ -12,11 +12,13 @@ export async function findDeparture(server, date, service = 'X1') {
   return journeys.find((journey) => journey.legs[0].service === service).legs[0].departure_id
 }
 
-export async function returnLeg(server, date) {
-  const back = { from: route.to, to: route.from }
-  const { journeys } = await server.call(undefined, 'GET', `journeys?${new URLSearchParams({ ...back, date })}`)
-  return leg(journeys[0].legs[0].departure_id, back)
+async function firstLeg(server, stations, date) {
+  const { journeys } = await server.call(undefined, 'GET', `journeys?${new URLSearchParams({ ...stations, date })}`)
+  return leg(journeys[0].legs[0].departure_id, stations)
 }
+
+export const returnLeg = (server, date) => firstLeg(server, { from: route.to, to: route.from }, date)
+export const branchLeg = (server, date) => firstLeg(server, { from: route.to, to: 'FFF' }, date)
 
 // Of the tickets that are valid.
 export const ticketIds = (order) => order.tickets.filter(({ status }) => status === 'TICKETED').map((ticket) => ticket.ticket_id)

@@ -41,7 +41,7 @@ export async function send(server, manifest, { user, path, request }) {
   return { status: response.status, body: response.body ?? response.text }
 }
 
-// The tax report counted test sales. It has the recorded figures if it is asked for them too.
+// Before 0.4.0 the tax report counted test sales. It has the recorded figures if it is asked for them too.
 const everyMethod = 'sandbox,alipay,wechat_pay,stripe,counter,balance,voucher,agency_prepaid,counter_tenders'
 const withTestSales = (entry) => (entry.path.startsWith('admin/reports/tax?') ? { ...entry, path: `${entry.path}&method=${everyMethod}` } : entry)
 
@@ -49,7 +49,7 @@ const withTestSales = (entry) => (entry.path.startsWith('admin/reports/tax?') ? 
 export async function replay(server, manifest, recorded) {
   const found = []
   for (const entry of recorded) {
-    const { status, body } = await send(server, manifest, withTestSales(entry))
+    const { status, body } = await send(server, manifest, manifest.accounting ? entry : withTestSales(entry))
     const rules = { varies: matches(varying, entry.path), grows: matches(growing, entry.path) }
     const lines = status === entry.status ? differences(correctedBody(entry, recorded, manifest), body, rules) : [`status was ${entry.status} and is ${status}`]
     found.push(...lines.map((line) => `${entry.path} as ${entry.user}: ${line}`))

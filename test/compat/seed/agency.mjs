@@ -33,6 +33,7 @@ export async function seedAgency(context) {
   await admin('POST', 'members/publisher/funds', { kind: 'deduction', amount: '-10', remark: 'monthly fee' })
   secrets.agency_keys = []
   for (const tier of ['hmac', 'raw']) secrets.agency_keys.push({ username: 'publisher', key: await admin('POST', 'members/publisher/keys', { name: tier, tier }) })
+  await asUser(context)('PUT', 'agency/disruption-callback', { key_id: secrets.agency_keys[0].key.key_id, url: `${context.receiver.origin}/ok/disruptions` })
   const task = { type: 'query_av', params: { ...route, date: context.clock.date(10) } }
   await asUser(context)('POST', 'agency/schedules', { name: 'yearly', times: `30 8 1 ${Number(context.clock.date(180).slice(5, 7))} *`, task })
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { zip } from '../../drill/zip-writer.mjs'
 import { day } from '../lib/clock.mjs'
-import { leg } from '../lib/orders.mjs'
+import { branchLeg, leg } from '../lib/orders.mjs'
 import { waitFor } from '../lib/wait.mjs'
 import { party, Shop } from './sales.mjs'
 
@@ -53,11 +53,10 @@ export async function seedCatalogVersions(context) {
   await carol.joinWaitlist(retimed)
   await carol.pay(await carol.call('POST', 'waitlist', { wishes: [leg(retimed)], passengers: party(1), added_trains: true }))
   await carol.buy(merged)
-  const branch = { from: 'EEE', to: 'FFF' }
-  const { journeys } = await carol.call('GET', `journeys?${new URLSearchParams({ ...branch, date: context.clock.date(13) })}`)
-  const withdrawn = journeys[0].legs[0].departure_id
+  const branch = await branchLeg(context.server, context.clock.date(13))
+  const withdrawn = branch.departure_id
   context.secrets.withdrawn_departure = withdrawn
-  await carol.pay(await carol.call('POST', 'orders', { legs: [leg(withdrawn, branch)], passengers: party(1) }))
+  await carol.pay(await carol.call('POST', 'orders', { legs: [branch], passengers: party(1) }))
 
   const draft = await new Draft().create(context, 'Track works')
   await draft.change(`departures/${retimed}`, ({ stops }) => ({ stops: stops.map((stop) => ({ ...stop, arrive: anHourLater(stop.arrive), depart: anHourLater(stop.depart) })) }))

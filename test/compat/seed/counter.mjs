@@ -1,4 +1,4 @@
-// Cash shifts with counter sales, refunds, a change, split tenders, a void and returned fees.
+// Cash shifts with counter sales, refunds, a change, split tenders, a void, returned fees and corrections.
 import { leg } from '../lib/orders.mjs'
 import { party, Shop } from './sales.mjs'
 
@@ -11,14 +11,18 @@ export async function seedClosedShift(context) {
   const clerk = new Shop(context, 'cashier')
   const shift = await clerk.call('POST', 'admin/shifts', { opening_float: 50_000 })
   const departure = await clerk.departure(1, 'X2')
-  await sell(clerk, departure)
+  const kept = await sell(clerk, departure)
   await clerk.call('POST', `admin/counter/orders/${(await sell(clerk, departure)).order_id}/refunds`, {})
   await clerk.call('POST', `admin/shifts/${shift.shift_id}/close`, { counted: 69_900, note: 'Counted twice' })
+  context.correctedSale = { shift: shift.shift_id, order: kept.order_id }
 }
 
 export async function seedTenders(context) {
   const [clerk, admin] = ['cashier', 'admin'].map((user) => new Shop(context, user))
   await admin.call('PUT', 'admin/counter/tenders', { tenders: [{ code: 'card' }, { code: 'warrant', name: 'Travel warrant' }] })
+  const { correctedSale } = context
+  await admin.call('POST', `admin/counter/orders/${correctedSale.order}/tender-corrections`, { from: 'cash', to: 'card', reason: 'Slip found' })
+  await admin.call('POST', `admin/shifts/${correctedSale.shift}/count-corrections`, { counted: 52_000, reason: 'The slip was counted as cash' })
   const shift = `admin/shifts/${(await clerk.call('POST', 'admin/shifts', { opening_float: 10_000 })).shift_id}`
   const departure = await clerk.departure(11, 'X4')
   const tenders = [{ code: 'card', amount: 12_000 }, { code: 'warrant', amount: 3000 }]

@@ -1,4 +1,5 @@
 // The fixture's history: ten days of a small operator, ending in a crash. Writes the archives and the manifest.
+import { randomBytes } from 'node:crypto'
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { Inbox } from '../../drill/guest-mail.mjs'
@@ -7,12 +8,14 @@ import { Clock, day, hour, minute } from '../lib/clock.mjs'
 import { EventEndpoints } from '../lib/event-endpoints.mjs'
 import { HttpMock } from '../lib/http-mock.mjs'
 import { awaitJob, runJob } from '../lib/jobs.mjs'
+import { awaitCopy, connectCopy } from '../lib/offsite.mjs'
 import { run } from '../lib/process.mjs'
 import { password, randomLoopback, Server } from '../lib/server.mjs'
 import { waitFor } from '../lib/wait.mjs'
+import { lastInvoice, seedFirstMonth, seedMonthEnd } from './accounting.mjs'
 import { awaitSilentTerminals, seedAgency, seedTasks, seedUnassignedTasks } from './agency.mjs'
 import { seedAirOffice, seedFlightTasks, seedPendingFlightTask } from './agency-air.mjs'
-import { seedBackOffice, seedConnection, seedShopAppearance } from './back-office.mjs'
+import { seedApprovals, seedBackOffice, seedConnection, seedImports, seedShopAppearance } from './back-office.mjs'
 import { seedBookings, seedFaresAndExtras } from './bookings.mjs'
 import { seedCards, seedCardUse } from './cards.mjs'
 import { seedCatalogVersions, seedDrafts, seedSellingSettings } from './catalog.mjs'
@@ -72,9 +75,22 @@ async function seedDailyJobs({ server, tokens }) {
   await server.call(tokens.admin, 'POST', 'admin/jobs/agencies/pause')
 }
 
+// The last 27th that is at least eleven days ago, so that a month ends within the ten days.
+// 09:00 at the operator's is after the daily jobs, and before the trains leave at noon.
+function firstDay() {
+  const start = new Date((Math.floor(Date.now() / day) - 11) * day + hour)
+  return start.setUTCMonth(start.getUTCMonth() - (start.getUTCDate() < 27 ? 1 : 0), 27)
+}
+
+// The copy is then disconnected, because the server would look for it under this run's path.
+async function packOffsiteCopy(release, { server, tokens }, folder) {
+  await awaitCopy(server, tokens.admin)
+  release.pack('offsite', folder)
+  await server.call(tokens.admin, 'DELETE', 'admin/connections/offsite')
+}
+
 export async function seed(release, scratch) {
-  // 09:00 at the operator's: after the daily jobs, and before the trains leave at noon.
-  const clock = new Clock((Math.floor(Date.now() / day) - 11) * day + hour)
+  const clock = new Clock(firstDay())
   const data = join(scratch, 'server')
   await importNetwork(clock, join(scratch, 'feed'), data)
 
@@ -87,7 +103,7 @@ export async function seed(release, scratch) {
   const context = { server, clock, scratch, receiver, mail, tokens: {}, secrets: { bookings: {} } }
 
   await server.start()
-  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency, seedSellingSettings, seedShopAppearance, seedClosedShift, seedCards, sales.seedEndedSale]) await step(context)
+  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency, seedSellingSettings, seedShopAppearance, seedClosedShift, seedCards, sales.seedEndedSale, seedFirstMonth]) await step(context)
   await provider.signIn(server)
   await run(clock, 'keys', 'rotate', '--data', data)
 
@@ -97,6 +113,7 @@ export async function seed(release, scratch) {
   for (const step of [sales.seedOrders, sales.seedDisruptions, sales.seedWaitlist, sales.seedWatchJobs, sales.seedWaitingRoom]) await step(context)
   for (const step of [seedCatalogVersions, seedDepartureStatus, seedPromoCodes, seedGuestOrder, seedBackOffice, seedAirOffice]) await step(context)
   for (const step of [seedFaresAndExtras, seedBookings, seedCardUse, seedTenders, seedOpenShift, seedDriver, seedInvitation]) await step(context)
+  for (const step of [seedMonthEnd, seedApprovals, seedImports]) await step(context)
   await seedWithProviders(context)
   await runJob(server, context.tokens.admin, 'archive') // with this base, the first day's rows are pruned
   await seedFlightTasks(context)
@@ -104,12 +121,17 @@ export async function seed(release, scratch) {
   await awaitSilentTerminals(context)
   await seedOutbox(context)
 
-  // Both journals have a snapshot from the last stop. What follows is in their tails only.
+  const copy = { folder: join(scratch, 'offsite'), recovery_key: randomBytes(20).toString('hex') }
+  await connectCopy(server, context.tokens.admin, copy)
+
+  // Both journals have a snapshot from the last stop, and the off-site copy has a base. What follows is in their tails only.
   for (const step of [seedBoarding, sales.seedCheckIn, sales.seedIdempotentOrder, seedUnassignedTasks, seedPendingFlightTask, seedDrafts, seedConnection, seedRenewableSession, seedDailyJobs]) await step(context)
   release.pack('watch', await seedWatchFolder(context))
   // The outbox and the agency databases stay under the old key until the next start.
   await run(clock, 'keys', 'rotate', '--data', data)
   const { checkpoint } = await server.call(context.tokens.admin, 'GET', 'admin/logbook/checkpoint')
+  Object.assign(context.secrets, { last_invoice: await lastInvoice(context), recovery_key: copy.recovery_key })
+  await packOffsiteCopy(release, context, copy.folder)
   await run(clock, 'backup', join(scratch, 'backup'), '--data', data)
   release.pack('backup', join(scratch, 'backup'))
   await server.stop('SIGKILL')

@@ -6,7 +6,7 @@ import { password } from '../lib/server.mjs'
 import { totp } from '../lib/totp.mjs'
 import { waitFor } from '../lib/wait.mjs'
 
-const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer', 'carol', 'cashier', 'dora', 'driver']
+const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer', 'carol', 'cashier', 'dora', 'erin', 'driver']
 
 export async function createAccounts({ server, clock }) {
   for (const username of [...users, 'guarded', 'erased', 'bounced', 'deferred', 'suspended']) {
@@ -19,7 +19,7 @@ export async function createAccounts({ server, clock }) {
 
 // Sessions last half a day, so this follows every long step of the clock.
 export async function signInAll({ server, tokens }) {
-  for (const username of users) tokens[username] = await server.signIn(username)
+  for (const username of new Set([...users, ...Object.keys(tokens)])) tokens[username] = await server.signIn(username)
 }
 
 export async function seedIdentity({ server, clock, tokens, secrets }) {
@@ -34,6 +34,7 @@ export async function seedIdentity({ server, clock, tokens, secrets }) {
   secrets.second_factor = { secret, recovery_code: enrolled.recovery_codes[0] }
 
   await server.call(admin, 'PUT', 'admin/roles/inspector', { title: 'Inspector', permissions: ['getBoarding'] })
+  await server.call(admin, 'PUT', 'admin/roles/auditor/second-factor', { required: true })
   await server.call(admin, 'PUT', 'admin/grants', { username: 'bob', role: 'inspector', until: clock.timestamp(30 * day) })
   secrets.api_client = await server.call(admin, 'PUT', 'admin/clients/gate-1', { title: 'Gate 1' })
 

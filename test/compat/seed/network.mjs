@@ -22,10 +22,29 @@ name = "Example Rail Ltd"
 tax_number = "91110000000000000X"
 address = "1 Station Road"
 country = "CN"
+iban = "DE89370400440532013000"
 
 [[tax]]
 from = 2019-04-01
 permille = 90
+
+[[tax]]
+from = 2019-04-01
+permille = 130
+products = ["bag"]
+
+[[tax]]
+from = 2019-04-01
+permille = 70
+country = "LA"
+
+[[country]]
+code = "LA"
+stations = ["FFF"]
+
+[[crossing]]
+between = ["EEE", "FFF"]
+km = { CN = 20, LA = 30 }
 `
 
 const passengers = `type,percent,name_en,age_min,proof_en

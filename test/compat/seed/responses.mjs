@@ -4,7 +4,7 @@ import { send } from '../lib/responses.mjs'
 
 async function recordSales(get, clock, { invoiced_order: invoicedOrder, withdrawn_departure: withdrawn }) {
   const departures = new Set()
-  for (const user of ['alice', 'bob', 'watcher', 'buyer', 'carol']) {
+  for (const user of ['alice', 'bob', 'watcher', 'buyer', 'carol', 'erin']) {
     for (const path of ['me', 'me/travellers', 'me/phone', 'me/notification-channels', 'sessions', 'permissions', 'balance', 'notices', 'watch-jobs', `statement?month=${clock.date().slice(0, 7)}`]) await get(user, path)
     for (const { order_id: id, tickets } of (await get(user, 'orders?limit=100')).orders) {
       await get(user, `orders/${id}`)
@@ -28,7 +28,7 @@ async function recordSales(get, clock, { invoiced_order: invoicedOrder, withdraw
 
 async function recordAgency(get, clock, pnr) {
   const period = `from=${clock.date(-11)}&until=${clock.date()}`
-  for (const path of ['agency/me', 'agency/keys', 'agency/calls', 'agency/funds', 'agency/entries', `agency/days?${period}`, 'agency/endpoints', 'agency/schedules', 'agency/notices', 'offices', 'terminals']) await get('publisher', path)
+  for (const path of ['agency/me', 'agency/keys', 'agency/calls', 'agency/funds', 'agency/entries', `agency/days?${period}`, 'agency/endpoints', 'agency/schedules', 'agency/notices', 'agency/disruptions', 'agency/disruption-callback', 'offices', 'terminals']) await get('publisher', path)
   for (const path of ['offices', 'offices/AAA001/users', 'members', 'prices', 'settings', 'funds']) await get('admin', `admin/agency/${path}`)
   await get('admin', 'agency/notices')
   await get('admin', 'permissions')
@@ -65,7 +65,7 @@ async function recordShop(get, manifest) {
 
 async function recordBackOffice(get, clock) {
   const period = `from=${clock.date(-11)}&until=${clock.date(15)}`
-  for (const path of ['promo-codes', 'invitations', 'invoices', 'report-schedules', 'failed-payments', 'customers?limit=100', `cash-reconciliation?from=${clock.date(-11)}&until=${clock.date()}`, `departures?date=${clock.date(13)}&until=${clock.date(14)}`]) await get('admin', `admin/${path}`)
+  for (const path of ['promo-codes', 'invitations', 'invoices', 'report-schedules', 'failed-payments', 'count-corrections', 'tender-corrections', 'translations/de', 'customers?limit=100', `cash-reconciliation?from=${clock.date(-11)}&until=${clock.date()}`, `departures?date=${clock.date(13)}&until=${clock.date(14)}`]) await get('admin', `admin/${path}`)
   for (const name of ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax', 'products', 'vouchers', 'tenders']) await get('admin', `admin/reports/${name}?${period}&period=month`)
   for (const { shift_id: id } of (await get('admin', 'admin/shifts')).shifts) {
     for (const part of ['', '/movements', '/movements?tenders=all']) await get('admin', `admin/shifts/${id}${part}`)
@@ -94,6 +94,18 @@ async function recordProducts(get, { vouchers, bookings, pass, driver_departures
   await get('driver', `admin/driver/departures/${assigned}`)
 }
 
+async function recordAccounting(get, clock, { month, account, late_departure: late, monthly_invoice: invoice, bookings }) {
+  for (const path of ['accounting/chart', 'accounting/months', 'compensation/scheme', 'compensation/claims', `departures/${late}/cause`, 'approvals', 'role-limits']) await get('admin', `admin/${path}`)
+  for (const path of ['resellers', 'billing-accounts', `billing-accounts/${account}`, `billing-invoices/${invoice}?format=xml`]) await get('admin', `admin/${path}`)
+  for (const path of ['', '/sales']) await get('kiosk', `admin/counter/account${path}`)
+  for (const each of [month, clock.date().slice(0, 7)]) {
+    for (const path of [`accounting/months/${each}`, `resellers/kiosk/statement?month=${each}`, `billing-accounts/${account}/statement?month=${each}`]) await get('admin', `admin/${path}`)
+  }
+  for (const id of Object.values(bookings)) await get('admin', `admin/bookings/${id}`)
+  for (const id of [bookings.claimed, bookings.unclaimed]) await get('erin', `bookings/${id}/compensation`)
+  for (const id of [bookings.claimed, bookings.invoiced]) await get('erin', `bookings/${id}/invoices`)
+}
+
 export async function recordResponses(server, manifest) {
   const recorded = []
   const get = async (user, path, { request, anyStatus } = {}) => {
@@ -111,6 +123,7 @@ export async function recordResponses(server, manifest) {
   await recordCatalog(get, server.clock)
   await recordShop(get, manifest)
   await recordProducts(get, manifest)
+  await recordAccounting(get, server.clock, manifest.accounting)
   await recordBackOffice(get, server.clock)
   await get('admin', `admin/orders/${manifest.annotated_order}/notes`)
   return recorded
