@@ -1,5 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
-project(chepiao VERSION 0.3.0 LANGUAGES C CXX)
+# The next release. Builds report it as a pre-release, because a commit becomes a release only afterwards.
+project(chepiao VERSION 0.5.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -14,7 +14,7 @@ chepiao_embed(platform_i18n FOLDER "${PROJECT_SOURCE_DIR}/locales" HEADER platfo
 chepiao_read(openapi "${PROJECT_SOURCE_DIR}/openapi/chepiao.json")
 chepiao_embed_text(server_common openapi_text.inc "${openapi}")
 
-target_compile_definitions(server_settings PUBLIC CHEPIAO_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(server_settings PUBLIC CHEPIAO_VERSION="${PROJECT_VERSION}-dev")
 
 # A library of its own, so that a new commit compiles nothing else.
 set(commit_source "${PROJECT_BINARY_DIR}/generated/build_commit.cc")

@@ -121,6 +121,7 @@ chepiao_suite(bench/instructions TIER extended PROGRAMS chepiao INPUTS bench/ins
 chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
 chepiao_suite(tools/contract INPUTS src COMMAND node test/dev/contract.mjs)
 chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
+chepiao_suite(tools/version TIER quick PROGRAMS chepiao INPUTS . COMMAND node test/dev/version.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
 chepiao_suite(tools/setup TIER quick COMMAND node test/dev/setup.mjs)
 chepiao_suite(tools/cgroup COMMAND node test/dev/cgroup.mjs)

@@ -63,13 +63,13 @@ const commands = {
   async build() {
     copyFileSync(join(root, dev('build').trim()), join(scratch, 'chepiao'))
     const commit = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
-    assert.match(execFileSync(join(scratch, 'chepiao'), ['--version'], { encoding: 'utf8' }), new RegExp(`^\\d+\\.\\d+\\.\\d+ \\(commit ${commit}(-dirty)?\\)\\n$`))
+    assert.match(execFileSync(join(scratch, 'chepiao'), ['--version'], { encoding: 'utf8' }), new RegExp(`^\\d+\\.\\d+\\.\\d+-dev \\(commit ${commit}(-dirty)?\\)\\n$`))
     assert.match(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'a copy runs anywhere')
     assert.doesNotMatch(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'and imports once')
   },
   package() {
     const made = dev('package').trim()
-    assert.match(made, /chepiao_\d+\.\d+\.\d+\+git\d{8}\.\d{6}\.[0-9a-f]{8,}\+deb\d+_\w+\.deb$/)
+    assert.match(made, /chepiao_\d+\.\d+\.\d+~dev\+git\d{8}\.\d{6}\.[0-9a-f]{8,}\+deb\d+_\w+\.deb$/)
     const contents = execFileSync('dpkg-deb', ['--contents', made], { encoding: 'utf8' })
     const depends = execFileSync('dpkg-deb', ['--field', made, 'Depends'], { encoding: 'utf8' })
     for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8', 'libgrpc++']) assert.ok(depends.includes(name), name)
