@@ -137,7 +137,7 @@ await runCases({
     assert.equal(cluster.sql('SELECT format FROM chepiao.leader'), '1')
     cluster.sql("DELETE FROM chepiao.node WHERE name = 'old'")
     await until('it leads', () => leads(next))
-    assert.equal(cluster.sql('SELECT format FROM chepiao.leader'), '4')
+    assert.equal(cluster.sql('SELECT format FROM chepiao.leader'), '5')
 
     // An old node that missed the raise can never lead, so nobody waits for it.
     cluster.sql("INSERT INTO chepiao.node VALUES ('old', '0.2.0', 1, '', '', 0, 0, 1, now() + interval '1 hour')")

@@ -15,7 +15,7 @@
 namespace chepiao::cluster {
 
 // Raised by a release that stores something which earlier ones cannot read.
-inline constexpr auto kClusterFormat = std::int64_t{4};
+inline constexpr auto kClusterFormat = std::int64_t{5};
 // A node that has not reported for so long is taken to have stopped.
 inline constexpr auto kLostAfter = seconds{5};
 
