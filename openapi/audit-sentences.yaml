@@ -227,6 +227,8 @@ actions:
   saveConnection: {en: "{change/changed} the {path.0:term} settings[: {result.changed}]", zh: "修改{path.0:term}设置[：{result.changed}]"}
   testConnection: {en: "{test/tested} the {path.0:term} settings", zh: "测试{path.0:term}设置"}
   removeConnection: {en: "{remove/removed} the {path.0:term} settings", zh: "移除{path.0:term}设置"}
+  endTestSales: {en: "{end/ended} the test sales[: {result.orders} orders]", zh: "作废测试订单[：{result.orders} 个]"}
+  createPreviewLink: {en: "{make/made} a preview link", zh: "生成预览链接"}
   startBackup: {en: "{start/started} a backup", zh: "开始备份"}
   acceptBackupFolder: {en: "{accept/accepted} the backup folder", zh: "确认使用备份文件夹"}
   downloadBackup: {en: "{download/downloaded} the backup {path.0}", zh: "下载备份 {path.0}"}

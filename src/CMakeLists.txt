@@ -232,7 +232,7 @@ chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log serve
 chepiao_library(server/endpoint
   PUBLIC server/middleware
   PRIVATE back_office/order_index back_office/order_notes
-  EXTERNAL Boost::json)
+  EXTERNAL Boost::json Boost::url)
 chepiao_library(server/health
   PUBLIC notify/outbox
   PRIVATE platform/crypto platform/text

@@ -43,7 +43,7 @@ export class Contender {
     const data = this.unsold(timetable)
     cpSync(this.#path('accounts'), data, { recursive: true })
     run('sync', [join(data, 'identity.db')]) // or the server's first flush would pay for the copy
-    return ours.launch(this.program, data, ['--proxy', '127.0.0.1', ...settings], env)
+    return ours.launch(this.program, data, ['--proxy', '127.0.0.1', '--sandbox', 'staging', ...settings], env)
   }
 
   /** Runs chepiao_load as the accounts. */

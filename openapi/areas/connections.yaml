@@ -17,7 +17,7 @@ operations:
     route: PUT /api/v1/admin/connections/{name}
     summary: Test a section, store it and put it in force
     description: If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it.
-      Saving a payment provider turns the sandbox off.
+      Saving a payment provider turns the sandbox off. A change that takes the shop out of test mode also does `endTestSales`.
     permission: {zh: 修改支付、邮件、登录和备份设置（可取得全部权限）, en: "Change payments, mail, sign-on and backups (gives full control)", roles: []}
     freshSignIn: true
     audit: with_summary
@@ -52,6 +52,35 @@ operations:
     responses:
       200: {description: All sections., schema: Connections}
     errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
+
+  listTestSales:
+    route: GET /api/v1/admin/test-sales
+    summary: List the test orders that going live would end
+    permission: {zh: 查看测试订单, en: List test sales, roles: []}
+    responses:
+      200: {description: Those that still hold a seat or a value., schema: TestSales}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  endTestSales:
+    route: DELETE /api/v1/admin/test-sales
+    summary: End the test orders and free their seats
+    description: Tickets, passes and unspent gift cards are refunded in full, and waitlist requests are cancelled. The shop's mode stays as it is.
+    permission: {zh: 作废全部测试订单, en: End all test sales, roles: []}
+    audit: with_summary
+    responses:
+      204: {description: None is left.}
+    errors: [Unauthenticated, Forbidden, Conflict, Unavailable]
+
+  createPreviewLink:
+    route: POST /api/v1/admin/preview-links
+    summary: Make a link that lets its holder pay with test money
+    description: It works for seven days, and only while the shop is in test mode.
+    permission: {zh: 生成预览链接, en: Make a preview link, roles: []}
+    audit: with_summary
+    askedAgain: another
+    responses:
+      200: {description: The link., schema: PreviewLink}
+    errors: [Unauthenticated, Forbidden, Unavailable]
 
   listBackups:
     route: GET /api/v1/admin/backups
@@ -119,12 +148,43 @@ schemas:
       sections: {type: array, items: {$ref: ConnectionSection}}
       checklist: {type: array, items: {$ref: GoLiveStep}}
 
+  TestSales:
+    type: object
+    required: [tickets, passes, gift_cards, waitlist_requests, order_count, orders]
+    additionalProperties: false
+    properties:
+      tickets: {type: integer}
+      passes: {type: integer}
+      gift_cards: {type: integer}
+      waitlist_requests: {type: integer}
+      order_count: {type: integer, description: With unpaid orders that have a test voucher or pass.}
+      orders:
+        type: array
+        description: The first 20.
+        items:
+          type: object
+          required: [order_id, reference, created_at]
+          additionalProperties: false
+          properties:
+            order_id: {type: string}
+            reference: {type: string}
+            created_at: {type: string, format: date-time}
+
+  PreviewLink:
+    type: object
+    required: [url, token, expires_at]
+    additionalProperties: false
+    properties:
+      url: {type: string}
+      token: {type: string, description: What a program sends as `preview` with a payment.}
+      expires_at: {type: string, format: date-time}
+
   GoLiveStep:
     type: object
     required: [name, done]
     additionalProperties: false
     properties:
-      name: {type: string, enum: [timetable, site, https, mail, payments, test_mode, backups, second_factor, tax, seller_address, terms, tax_distances]}
+      name: {type: string, enum: [timetable, fares, site, https, mail, payments, test_mode, backups, second_factor, tax, seller_address, terms, tax_distances]}
       done: {type: boolean}
 
   ConnectionSection:
@@ -140,7 +200,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused, copy_beside_data]
+          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, test_keys_unused, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused, copy_beside_data]
       overridden_by: {type: string, description: The flag that takes precedence over the stored values.}
       problem: {type: string, description: Why the stored values could not be put in force.}
       callback_url: {type: string, description: The webhook or redirect address for the provider.}

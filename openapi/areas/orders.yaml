@@ -146,6 +146,20 @@ operations:
       200: {description: The signed parameters., schema: WeChatSheet}
     errors: [BadRequest, Unauthenticated, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, ProviderFailed, Unavailable]
 
+  findOwnPaymentMethods:
+    route: POST /api/v1/orders/{id}/payment-method-searches
+    summary: List the payment methods that I may use for an order
+    description: They are the settings' `payment_methods`, except in test mode, where only staff and testers get the test methods.
+    access: guest
+    permission: {zh: 查看可用的支付方式, en: List own payment methods, roles: [customer]}
+    priority: money
+    askedAgain: same
+    parameters: [OrderId]
+    body: Preview
+    responses:
+      200: {description: Best first., schema: OwnPaymentMethods}
+    errors: [BadRequest, Unauthenticated, NotFound, Unprocessable, Unavailable]
+
   getBalance:
     route: GET /api/v1/balance
     summary: Get my balance
@@ -340,6 +354,20 @@ schemas:
         description: "Where the buyer goes on; providers have a code for a computer and a page for a phone. `wechat` is WeChat's built-in browser,
           and needs `wechat_pay` and the setting `wechat_jsapi`. Its page returns to the order's with `payment`, `code` and `state` in the
           query, for `openWeChatSheet`."
+      preview: &preview {type: string, maxLength: 128, description: The token of a preview link. It allows test payments in test mode.}
+    additionalProperties: false
+
+  Preview:
+    type: object
+    properties:
+      preview: *preview
+    additionalProperties: false
+
+  OwnPaymentMethods:
+    type: object
+    required: [methods]
+    properties:
+      methods: {type: array, items: {$ref: PaymentMethod}}
     additionalProperties: false
 
   WeChatAuthorization:

@@ -940,7 +940,7 @@ schemas:
       documents_required: {type: boolean, description: "False: a passenger needs only a name, unless their type in `passenger_types` has `needs_document`."}
       guest_checkout: {type: boolean, description: People can buy without an account.}
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
-      test_mode: {type: boolean, description: "Tickets can be had without money: the sandbox is on, or a payment provider has test keys."}
+      test_mode: {type: boolean, description: "The sandbox is on, or the payment providers have test keys. `findOwnPaymentMethods` says whether you may use them."}
       country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it.", examples: [CN]}
       names_later: {type: boolean, description: "Buyers can change names after the purchase, so a group may book with provisional ones."}
       sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}

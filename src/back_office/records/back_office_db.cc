@@ -354,6 +354,11 @@ constexpr auto kReminderTable = R"sql(
 CREATE TABLE reminded_until (id INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT;
 )sql";
 
+// One row from the start of test mode until its sales have been ended.
+constexpr auto kTestModeTable = R"sql(
+CREATE TABLE test_mode (id INTEGER PRIMARY KEY) STRICT;
+)sql";
+
 }  // namespace
 
 store_definition back_office_store() {
@@ -382,9 +387,18 @@ store_definition back_office_store() {
                      {15, kAccountingTables},
                      {16, kTranslationTable},
                      {17, kLargeCorrectionColumn},
-                     {18, kReminderTable}},
-      .additive_migrations =
-          {{3, 18}, {9, 18}, {11, 18}, {12, 18}, {13, 18}, {14, 18}, {15, 18}, {16, 18}, {17, 18}},
+                     {18, kReminderTable},
+                     {19, kTestModeTable}},
+      .additive_migrations = {{3, 19},
+                              {9, 19},
+                              {11, 19},
+                              {12, 19},
+                              {13, 19},
+                              {14, 19},
+                              {15, 19},
+                              {16, 19},
+                              {17, 19},
+                              {18, 19}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -414,7 +428,7 @@ store_definition back_office_store() {
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
-          {"one row", {"reminded_until"}},
+          {"one row", {"reminded_until", "test_mode"}},
           {"at most 10,000 rows for each language", {"translations"}},
           {"those of single days are deleted after a year", {"driver_assignments"}},
           {"those of past days are deleted at the next assignment", {"former_drivers"}},

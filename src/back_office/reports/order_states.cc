@@ -23,7 +23,7 @@ void visit_products(auto& sold, auto& codec) {
 
 void visit_state(auto& o, auto& codec) {
   codec.fields(o.money.code[0], o.money.code[1], o.money.code[2], o.channel, o.method,
-               o.booking.high, o.booking.low);
+               o.is_left_out, o.booking.high, o.booking.low);
   for (auto& ticket : codec.length(o.tickets)) {
     visit_journey(ticket.journey, codec);
     codec.fields(ticket.place_class, ticket.price);

@@ -37,6 +37,7 @@ struct order_state {
   currency money;
   sales_channel channel{};
   payment_method method{};
+  bool is_left_out = false;  // of the sums, because it is a test order
   std::vector<ticket> tickets;
   std::optional<exchange> replaces;  // its `others` are not stored
   std::optional<waitlist_request> waits;

@@ -20,6 +20,16 @@ payment_sums::payment_sums(sql::connection& db, day_sums& days)
       payments_{db},
       provider_days_{db, "report_provider_days", {"taken", "paid_out"}} {}
 
+void payment_sums::leave_out(payment_id id) {
+  last_left_out_ = id;
+  run_once(db_, "REPLACE INTO report_test_payments VALUES (?)", to_text(id));
+}
+
+bool payment_sums::is_counted(payment_id id) {
+  auto row = db_.prepare("SELECT 1 FROM report_test_payments WHERE payment = ?");
+  return !fill(row, to_text(id)).step();
+}
+
 void payment_sums::apply(payment_begun const& e, event_time const&) {
   payments_.put({e.payment, e.order, e.method, e.money, e.amount});
 }
@@ -27,7 +37,7 @@ void payment_sums::apply(payment_begun const& e, event_time const&) {
 void payment_sums::apply(payment_received const& e, event_time const& when) {
   payments_.release(e.payment);
   auto const payment = provider_payment(e.payment);
-  if (!payment) {
+  if (!payment || e.payment == last_left_out_) {
     return;
   }
   provider_days_.add({payment->money, when.day.days, payment->method}, {count(payment->amount), 0});
@@ -40,7 +50,7 @@ void payment_sums::apply(payment_received const& e, event_time const& when) {
 void payment_sums::apply(payout_settled const& e, event_time const& when) {
   last_change_ = {};
   auto const payment = provider_payment(e.payment);
-  if (payment && !e.outside_provider) {
+  if (payment && !e.outside_provider && is_counted(e.payment)) {
     provider_days_.add({payment->money, when.day.days, payment->method},
                        {0, count(e.amount - e.covered)});
   }
@@ -62,7 +72,7 @@ void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
            what.reference, is_withdrawn ? what.amount : minor_units{},
            is_completed ? what.amount : minor_units{});
   if (auto const payment = provider_payment(e.payment)) {
-    if (e.reopens) {
+    if (e.reopens && is_counted(e.payment)) {
       provider_days_.add({payment->money, when.day.days, payment->method},
                          {0, -count(what.amount)});
     }
@@ -106,7 +116,7 @@ void payment_sums::update_loss(payment_terms const& payment,
   auto const lost = sums.integer(0) - covered;
   run_once(db_, "REPLACE INTO report_losses VALUES (?, ?, ?)", id, covered, lost);
   last_change_.lost = minor_units{lost - lost_before};
-  if (lost != lost_before) {
+  if (lost != lost_before && is_counted(payment.id)) {
     days_.add(when, sales_key_of(payment), {.reversals = lost - lost_before});
   }
 }

@@ -26,6 +26,7 @@ CREATE TABLE report_provider_days (
   paid_out  INTEGER NOT NULL,
   PRIMARY KEY (currency, day, method)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE report_test_payments (payment TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
 CREATE TABLE report_reversals (
   payment    TEXT    NOT NULL,
   reference  TEXT    NOT NULL,
@@ -42,6 +43,8 @@ class payment_sums {
  public:
   payment_sums(sql::connection&, day_sums&);
 
+  // Before it is received: a payment in a provider's test mode, which the sums do not count.
+  void leave_out(payment_id);
   void apply(payment_begun const&, event_time const&);
   void apply(payment_received const&, event_time const&);
   void apply(payout_settled const&, event_time const&);
@@ -55,6 +58,7 @@ class payment_sums {
 
  private:
   std::optional<payment_terms> provider_payment(payment_id);
+  bool is_counted(payment_id);
   void update_loss(payment_terms const&, std::int64_t newly_covered, event_time const&);
 
   sql::connection& db_;
@@ -62,6 +66,7 @@ class payment_sums {
   payment_table payments_;
   sum_table<2, currency, std::int32_t, payment_method> provider_days_;
   accounting::reversal_change last_change_;
+  payment_id last_left_out_{};  // saves each sale a query
 };
 
 }  // namespace chepiao::reports

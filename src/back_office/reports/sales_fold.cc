@@ -40,11 +40,22 @@ void drop_tickets(ticket_set& from, ticket_set const& gone) {
   std::erase_if(from, [](order_tickets const& part) { return part.tickets.empty(); });
 }
 
+bool recalls_test_order(record const& entry) {
+  return std::ranges::any_of(entry.events, [](event const& each) {
+    auto const* const past = std::get_if<order_recalled>(&each);
+    return past != nullptr && past->method == payment_method::sandbox;
+  });
+}
+
 // Each method books what the method of the same event in sales/booking/apply*.cc transfers.
 class sales_sums final : public reporting_fold {
  public:
-  sales_sums(sql::connection& db, live_catalog const& catalog, accounting::books_basis basis)
+  sales_sums(sql::connection& db,
+             live_catalog const& catalog,
+             accounting::books_basis basis,
+             bool counts_test_orders)
       : catalog_{catalog},
+        counts_test_orders_{counts_test_orders},
         orders_{db},
         days_{db},
         journeys_{db},
@@ -66,7 +77,8 @@ class sales_sums final : public reporting_fold {
     is_void_ = false;
     not_in_cash_ = {};
     gives_up_disrupted_ = false;
-    staff_.apply(seq, now_.day, entry);
+    if (!counts_test_orders_) leave_out_test_payments(entry);
+    if (counts_test_orders_ || !recalls_test_order(entry)) staff_.apply(seq, now_.day, entry);
     postings_.begin(entry);
     for (auto const& each : entry.events) {
       std::visit([this](auto const& e) { on(e); }, each);
@@ -97,6 +109,22 @@ class sales_sums final : public reporting_fold {
                 },
             .payment = [this](payment_id id) { return payments_.find(id); },
             .reversals = [this] { return payments_.last_change(); }};
+  }
+
+  // Only the capture says that a provider was in its test mode, and it follows the payment.
+  void leave_out_test_payments(record const& entry) {
+    auto const* received = static_cast<payment_received const*>(nullptr);
+    for (auto const& each : entry.events) {
+      if (auto const* const payment = std::get_if<payment_received>(&each)) received = payment;
+      auto const* const capture = std::get_if<payment_captured>(&each);
+      if (received != nullptr && capture != nullptr && capture->is_test) {
+        payments_.leave_out(received->payment);
+      }
+    }
+  }
+
+  void mark_test(order_state& order, bool is_test) const {
+    if (is_test && !counts_test_orders_) order.is_left_out = true;
   }
 
   template <typename Event>
@@ -137,6 +165,9 @@ class sales_sums final : public reporting_fold {
     order.channel = e.channel;
     order.tickets = ticket_states(e.tickets);
     order.replaces = e.replaces;
+    for (auto const& each : e.tickets) {
+      mark_test(order, each.offer->pass && each.offer->pass->is_test);
+    }
     if (auto const* const old = e.replaces ? orders_.find(e.replaces->order) : nullptr) {
       order.booking = old->booking == order_id{} ? e.replaces->order : old->booking;
     }
@@ -180,6 +211,8 @@ class sales_sums final : public reporting_fold {
       if (order->method != kAgencyPrepaid && order->method != kOnAccount) {
         order->method = e.shown_method();
       }
+      mark_test(*order,
+                e.is_test || (e.method == payment_method::sandbox && e.amount > minor_units{}));
       if (order->method == payment_method::counter && not_in_cash_ > e.amount - not_in_cash_) {
         order->method = kCounterTenders;
       }
@@ -220,6 +253,7 @@ class sales_sums final : public reporting_fold {
         change.tickets.empty() || (change.keeps_places && e.credit == minor_units{});
     if (!is_new_money || !has_captured_) {
       order->method = old->method;
+      order->is_left_out = old->is_left_out;
     }
     auto const parts = ticket_set_of({e.old_order, ticket_mask(change.tickets)}, e.others);
     for (auto const& part : parts) {
@@ -259,7 +293,9 @@ class sales_sums final : public reporting_fold {
       auto const place_class =
           order->tickets.empty() ? kNoGroup : std::to_underlying(order->tickets[0].place_class);
       auto const key = key_of(*order, place_class, std::to_underlying(e.cause));
-      days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)});
+      if (!order->is_left_out) {
+        days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)});
+      }
       pay_back(*order, e.amount, e.refunded_to, e.voucher);
     }
   }
@@ -276,6 +312,7 @@ class sales_sums final : public reporting_fold {
     auto* const order = orders_.find(e.order);
     if (order == nullptr) return;
     for (auto const& [index, amount] : e.tickets) {
+      if (order->is_left_out) break;
       auto& ticket = order->tickets.at(index);
       auto part = ticket.products;
       auto rest = count(amount);
@@ -300,6 +337,7 @@ class sales_sums final : public reporting_fold {
     order.money = e.money;
     order.channel = e.channel;
     order.method = e.method;
+    mark_test(order, e.method == payment_method::sandbox);
     auto const is_to_agency = [](refund_part const& each) {
       return agency_kind_of(each.payment) == agency_payment_kind::stand_in;
     };
@@ -340,8 +378,9 @@ class sales_sums final : public reporting_fold {
     }
   }
   void on(voucher_redeemed const& e) {
-    vouchers_.add(e.money, now_.day, voucher_movement::redeemed, count(e.amount));
+    move_voucher(e.voucher, e.money, voucher_movement::redeemed, count(e.amount));
     if (auto* const order = orders_.find(e.order)) {
+      mark_test(*order, is_test_voucher(e.voucher));
       order->payments.add({.is_voucher = true, .left = count(e.amount)});
     }
   }
@@ -349,7 +388,16 @@ class sales_sums final : public reporting_fold {
     auto const movement = e.is_opening               ? voucher_movement::imported
                           : e.amount > minor_units{} ? voucher_movement::goodwill
                                                      : voucher_movement::voided;
-    vouchers_.add(e.money, now_.day, movement, std::abs(count(e.amount)));
+    move_voucher(e.voucher, e.money, movement, std::abs(count(e.amount)));
+  }
+
+  void move_voucher(voucher_id id, currency money, voucher_movement why, std::int64_t amount) {
+    if (counts_test_orders_ || !is_test_voucher(id)) vouchers_.add(money, now_.day, why, amount);
+  }
+  // For events that do not name the vouchers.
+  void return_to_vouchers(order_state const& order, std::int64_t amount) {
+    if (!order.is_left_out)
+      vouchers_.add(order.money, now_.day, voucher_movement::returned, amount);
   }
 
   // Returns the cause to report. The journal calls every refund that a buyer asks for `asked`, also
@@ -390,8 +438,7 @@ class sales_sums final : public reporting_fold {
   void end(order_id id, waitlist_outcome outcome) {
     if (auto* const order = orders_.find(id)) {
       waitlist_.leave(*order, outcome);
-      vouchers_.add(order->money, now_.day, voucher_movement::returned,
-                    order->payments.from_vouchers());
+      return_to_vouchers(*order, order->payments.from_vouchers());
       orders_.erase(id);
     }
   }
@@ -410,14 +457,13 @@ class sales_sums final : public reporting_fold {
                 refund_route const& route,
                 voucher_id credit = {}) {
     if (credit != voucher_id{}) {
-      vouchers_.add(order.money, now_.day, voucher_movement::credited, count(amount));
+      move_voucher(credit, order.money, voucher_movement::credited, count(amount));
     } else if (route.empty()) {
-      vouchers_.add(order.money, now_.day, voucher_movement::returned,
-                    order.payments.take(count(amount)).from_vouchers());
+      return_to_vouchers(order, order.payments.take(count(amount)).from_vouchers());
     }
     for (auto const& part : route) {
       if (part.method != payment_method::voucher) continue;
-      vouchers_.add(order.money, now_.day, voucher_movement::returned, count(part.amount));
+      move_voucher(part.voucher, order.money, voucher_movement::returned, count(part.amount));
     }
   }
 
@@ -459,6 +505,7 @@ class sales_sums final : public reporting_fold {
             day_amounts const& amounts,
             int sign = 1,
             int cause = kNoGroup) {
+    if (order.is_left_out) return;
     auto const key = key_of(order, std::to_underlying(ticket.place_class), cause);
     products_.add(now_.day, key, ticket.products, sign);
     days_.add(now_, key, amounts);
@@ -472,6 +519,7 @@ class sales_sums final : public reporting_fold {
                  day_amounts const& amounts,
                  int sign = 1,
                  int cause = kNoGroup) {
+    if (order.is_left_out) return;
     auto const key = key_of(order, kNoGroup, cause);
     auto card = order.card;
     card.lines.at(0).amount = worth;
@@ -489,6 +537,7 @@ class sales_sums final : public reporting_fold {
   }
 
   live_catalog const& catalog_;
+  bool const counts_test_orders_;
   event_time now_;
   bool has_captured_ = false;  // in the record being applied
   bool is_void_ = false;       // the same
@@ -510,14 +559,17 @@ class sales_sums final : public reporting_fold {
 
 }  // namespace
 
-fold_definition sales_fold(live_catalog const& catalog, accounting::books_basis const& basis) {
-  auto const zone = "-- Days in " + catalog.current()->schedule().operator_zone;
-  return {.schema = zone + kDaySumsSchema + order_states::schema() + kBreakdownSchema +
+fold_definition sales_fold(live_catalog const& catalog,
+                           accounting::books_basis const& basis,
+                           bool counts_test_orders) {
+  auto const inputs = "-- Days in " + catalog.current()->schedule().operator_zone +
+                      (counts_test_orders ? ", with" : ", without") + " test orders";
+  return {.schema = inputs + kDaySumsSchema + order_states::schema() + kBreakdownSchema +
                     kJourneySchema + kWaitlistSchema + kPaymentSchema + payment_table::schema() +
                     kProductSchema + kVoucherSchema + kStaffSchema +
                     accounting::posting_fold::schema(basis, catalog.current()->schedule()),
-          .make = [&catalog, basis](sql::connection& db) {
-            return std::make_unique<sales_sums>(db, catalog, basis);
+          .make = [&catalog, basis, counts_test_orders](sql::connection& db) {
+            return std::make_unique<sales_sums>(db, catalog, basis, counts_test_orders);
           }};
 }
 

@@ -9,6 +9,9 @@ namespace chepiao::reports {
 // The fold behind the reports and the books. It mirrors the ledger's accounts of revenue, fees,
 // reversals and vouchers by day in the operator's zone. A start with another zone rebuilds it. The
 // catalog outlives it.
-fold_definition sales_fold(live_catalog const&, accounting::books_basis const& = {});
+// Only a demo or staging server counts test orders in its reports.
+fold_definition sales_fold(live_catalog const&,
+                           accounting::books_basis const&,
+                           bool counts_test_orders);
 
 }  // namespace chepiao::reports

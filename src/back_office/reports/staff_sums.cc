@@ -49,7 +49,8 @@ void staff_sums::flush() {
 
 std::optional<currency> staff_sums::currency_of(decision const& now, order_id id) {
   auto const* const order = orders_.find(id);
-  return order != nullptr ? order->money : now.recalled_in;
+  if (order == nullptr) return now.recalled_in;
+  return order->is_left_out ? std::nullopt : std::optional{order->money};
 }
 
 void staff_sums::add_refund(decision const& now,

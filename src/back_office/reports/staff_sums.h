@@ -50,6 +50,7 @@ class staff_sums {
     std::optional<currency> recalled_in{};  // of an order that has no state yet
   };
 
+  // None for an order that the sums leave out.
   std::optional<currency> currency_of(decision const&, order_id);
   void add_refund(decision const&, order_id, minor_units, std::int64_t refunds);
   void add_goodwill(decision const&, account_id staff, currency, minor_units);

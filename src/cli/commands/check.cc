@@ -160,7 +160,9 @@ class setup_check {
     return has_sandbox(arguments_) && arguments_.sandbox != "opt-in";
   }
 
-  void check_sandbox() { starts_with_sandbox() ? warn(kSandboxWarning) : print("ok", "off"); }
+  void check_sandbox() {
+    starts_with_sandbox() ? warn(sandbox_warning(arguments_)) : print("ok", "off");
+  }
 
   void check_payments() {
     auto const all = arguments_.payments ? payment::load_providers(*arguments_.payments, files_,

@@ -162,7 +162,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   record_stores(folder.path());
   log_recovery(backend.sales.writer.recovered());
   if (backend.payments.counter.takes(payment_method::sandbox, {})) {
-    spdlog::warn("{}", kSandboxWarning);
+    spdlog::warn("{}", sandbox_warning(arguments));
   }
   auto routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
   if (node) {

@@ -288,9 +288,10 @@ void add_settings(CLI::App& command, serve_arguments& a) {
       ->check(CLI::ExistingFile);
   command
       .add_option("--sandbox", a.sandbox,
-                  "issue test tickets without payment; auto: on with --demo or without --payments; "
-                  "opt-in: off until it is turned on in the console")
-      ->check(CLI::IsMember({"auto", "off", "opt-in"}))
+                  "let staff and testers get test tickets without payment; auto: on with --demo or "
+                  "without --payments; opt-in: off until it is turned on in the console; staging: "
+                  "as auto, but for anyone, and reports count test sales")
+      ->check(CLI::IsMember({"auto", "off", "opt-in", "staging"}))
       ->capture_default_str();
   command
       .add_option("--io-threads", a.io_threads,

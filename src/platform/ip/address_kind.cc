@@ -82,4 +82,9 @@ address_kind kind_of(ip_address const& address) {
   return at->kind;
 }
 
+bool is_loopback_host(std::string_view host) {
+  auto const address = ip_address_in(host);
+  return host == "localhost" || (address && kind_of(*address) == address_kind::loopback);
+}
+
 }  // namespace chepiao::outbound

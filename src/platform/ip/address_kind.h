@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "platform/ip/ip_address.h"
 
@@ -21,5 +22,8 @@ enum class address_kind : std::uint8_t {
 };
 
 address_kind kind_of(ip_address const&);
+
+// Whether it is "localhost" or a loopback address.
+bool is_loopback_host(std::string_view);
 
 }  // namespace chepiao::outbound

@@ -73,8 +73,15 @@ bool payment_counter::is_free(payment_method method) const {
   return provider ? provider->is_in_test_mode() : method == payment_method::sandbox;
 }
 
-bool payment_counter::is_in_test_mode(currency money) const {
-  return std::ranges::any_of(methods(money), [this](payment_method each) { return is_free(each); });
+bool payment_counter::offer::is_test() const {
+  for (auto i = std::size_t{0}; i < providers.size(); ++i) {
+    if (providers[i] && providers[i]->is_in_test_mode() && !only_refunds[i]) return true;
+  }
+  return play == sandbox::open;
+}
+
+bool payment_counter::is_for_testers(payment_method method) const {
+  return is_free(method) && !offer_.get().is_staging;
 }
 
 void payment_counter::take_top_ups(payment::top_up_book& book, sandbox play) {

@@ -30,6 +30,10 @@ class payment_counter {
     std::array<bool, payment::kBrands> only_refunds{};  // such a provider takes no new payments
     payment::cashier* cashier = nullptr;  // outlives the counter; null: methods are only listed
     sandbox play = sandbox::open;
+    bool is_staging = false;  // a demo or staging server, where no money is real
+
+    // Whether one of the methods gives tickets without money.
+    bool is_test() const;
   };
 
   // Only the sandbox: no money moves.
@@ -46,8 +50,9 @@ class payment_counter {
   bool takes(payment_method, currency) const;
   // Whether buyers can pay inside WeChat.
   bool takes_wechat_jsapi(currency) const;
-  // Whether one of the methods gives tickets without money.
-  bool is_in_test_mode(currency) const;
+  bool is_in_test_mode() const { return offer_.get().is_test(); }
+  // Whether this method is only for those who test the shop.
+  bool is_for_testers(payment_method) const;
 
   // Null: not in use here.
   std::shared_ptr<payment::provider> find(payment::brand) const;

@@ -35,6 +35,7 @@ result<outcome> decide(book const&, sale const&, correct_tender const&, instant 
 result<outcome> decide(book const&, sale const&, hold_opening_booking const&, instant now);
 result<outcome> decide(book const&, sale const&, hold_opening_pass const&, instant now);
 result<outcome> decide(book const&, sale const&, finish_opening const&, instant now);
+result<outcome> decide(book const&, sale const&, end_test_order const&, instant now);
 
 // For who had these seats, was let in to their sale, and paid a little late.
 result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant now);

@@ -11,6 +11,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/command/test_money.h"
 #include "sales/event/record.h"
 #include "sales/inventory/seat_wish.h"
 
@@ -214,7 +215,6 @@ struct redeem_voucher {
   voucher_id voucher{};
   payment_id payment{};
   account_id staff{};  // at a counter; then the account is not looked at
-  bool accepts_test_voucher = true;
 };
 
 // Staff give a voucher as goodwill. Repeating it changes nothing while the voucher has a balance.
@@ -270,6 +270,7 @@ struct take_payment {
   std::string reference;  // the provider's number of it, at most 64 bytes
   bool is_test = false;   // in the provider's test mode
   std::shared_ptr<archive_entry const> archived{};
+  bool goes_back = false;  // the engine says so; whoever asks leaves it
 };
 
 // The provider says that nothing was paid and nothing will be.
@@ -654,6 +655,7 @@ using command_body = std::variant<hold_seats,
                                   hold_opening_booking,
                                   hold_opening_pass,
                                   finish_opening,
+                                  end_test_order,
                                   follow_catalog>;
 
 template <typename Body>

@@ -50,6 +50,12 @@ inline constexpr auto kProducts = std::to_array<refusal_row>({
      "Staff cannot spend a voucher that they issued, sold or may look up"},
     {"already_void", 409, "此代金券或通票已作废或已失效",
      "This voucher or pass is already void, or has ended"},
+    {"test_and_real_money", 409, "同一订单不能混用测试付款与真实的款项、代金券或通票",
+     "A booking cannot have both a test payment and real money, vouchers or passes"},
+    {"test_payment_not_allowed", 403, "网上购票尚未开通，请到售票窗口购票",
+     "Online sales have not opened yet. Please buy your ticket at a counter"},
+    {"fares_not_set", 409, "运营方尚未设定票价，暂不能售票",
+     "Tickets are not on sale yet, because the operator has not set its fares"},
 });
 
 inline constexpr auto unknown_product = refusal_id{kProducts, "unknown_product"};
@@ -74,5 +80,8 @@ inline constexpr auto pass_blocked = refusal_id{kProducts, "pass_blocked"};
 inline constexpr auto test_purchase = refusal_id{kProducts, "test_purchase"};
 inline constexpr auto own_voucher = refusal_id{kProducts, "own_voucher"};
 inline constexpr auto already_void = refusal_id{kProducts, "already_void"};
+inline constexpr auto test_and_real_money = refusal_id{kProducts, "test_and_real_money"};
+inline constexpr auto test_payment_not_allowed = refusal_id{kProducts, "test_payment_not_allowed"};
+inline constexpr auto fares_not_set = refusal_id{kProducts, "fares_not_set"};
 
 }  // namespace chepiao::refusal_code

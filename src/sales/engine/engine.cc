@@ -15,8 +15,10 @@
 #include "sales/booking/money/money_views.h"
 #include "sales/booking/money/record_tax.h"
 #include "sales/booking/money/refund_routes.h"
+#include "sales/booking/money/test_money_rule.h"
 #include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/check_leg.h"
+#include "sales/booking/orders/end_test_orders.h"
 #include "sales/booking/orders/find_stops.h"
 #include "sales/booking/orders/opening_seats.h"
 #include "sales/booking/orders/own_order.h"
@@ -100,6 +102,10 @@ result<engine::decision> engine::decide(command const& asked, instant now) const
                                      .result = decided.answer,
                                      .events = std::move(decided.events)},
                   .answer = decided.answer};
+}
+
+void engine::take_test_money(test_money policy) {
+  state_->test_policy = policy;
 }
 
 void engine::apply(record const& happened) {
@@ -205,6 +211,10 @@ ticket_id engine::find_moved_ticket(ticket_id shown, std::optional<departure_id>
   return ticket_after_moves(state_->book, shown, departure);
 }
 
+test_sales engine::find_test_sales(std::size_t max) const {
+  return chepiao::find_test_sales(state_->book, max);
+}
+
 std::vector<promo_code_view> engine::find_promo_codes(
     std::optional<std::string> const& code) const {
   auto const& promos = state_->book.promos();
@@ -216,6 +226,7 @@ std::vector<promo_code_view> engine::find_promo_codes(
 }
 
 result<quote_view> engine::quote(hold_seats const& asked, instant now) const {
+  TRY(test_money_rule(state_->book, state_->sale(), state_->test_policy).check(asked));
   auto const current = with_current_stops(state_->rules().schedule, asked);
   return chepiao::quote(state_->book, state_->sale(), current ? *current : asked, now);
 }

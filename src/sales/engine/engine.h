@@ -49,6 +49,9 @@ class engine {
   // The same for several, in order, and faster.
   void apply_all(std::span<record const>);
 
+  // For the decisions from now on. It is not recorded; at first, test money is mixed.
+  void take_test_money(test_money);
+
   // --- catalog versions
 
   // The version that the records have put in force; 0 and zeros before the first activation.
@@ -106,6 +109,8 @@ class engine {
   std::vector<boarding_passes> find_boarding_passes(departure_id, bool accepts_test_passes) const;
   // As in sales/booking/disruptions/operator_moves.h.
   ticket_id find_moved_ticket(ticket_id, std::optional<departure_id>) const;
+  // As in sales/booking/orders/end_test_orders.h.
+  test_sales find_test_sales(std::size_t max) const;
   // That code, if it exists; without one, all of them in alphabetical order.
   std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.

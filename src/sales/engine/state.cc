@@ -9,6 +9,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/departures/blocked_seats.h"
 #include "sales/booking/money/closing.h"
+#include "sales/booking/money/test_money_rule.h"
 #include "sales/booking/orders/check_leg.h"
 #include "sales/booking/orders/find_stops.h"
 #include "sales/booking/state/recorded_route.h"
@@ -116,6 +117,16 @@ result<outcome> engine::state::decide_body(command_body const& body, instant now
         } else {
           // Seats that came back are not for whoever happens to ask next.
           CHECK(kIsTimer<Body> || !has_to_serve(now));
+          auto const rule = test_money_rule{book, sale(), test_policy};
+          if constexpr (requires { rule.check(asked); }) {
+            TRY(rule.check(asked));
+          } else if constexpr (std::is_same_v<Body, take_payment>) {
+            if (rule.returns(asked)) {
+              auto unwanted = asked;
+              unwanted.goes_back = true;
+              return chepiao::decide(book, sale(), unwanted, now);
+            }
+          }
           if constexpr (requires { with_current_stops(rules().schedule, asked); }) {
             if (auto const current = with_current_stops(rules().schedule, asked)) {
               return chepiao::decide(book, sale(), *current, now);

@@ -33,6 +33,7 @@ struct engine::state {
   availability* published;
   struct book book{};
   key_book keys{};
+  test_money test_policy = test_money::mixed;  // an input, like the rules
   // These follow from the rest.
   release_watch releases{};
   std::optional<instant> day_ends{};          // of the first day that is not closed

@@ -73,9 +73,6 @@ void order_service::submit(order_command request,
         if constexpr (std::is_same_v<decltype(body), change_extras&>) {
           if (body.infant) add_stand_in_documents(body.new_order, std::span{&*body.infant, 1});
         }
-        if constexpr (std::is_same_v<decltype(body), redeem_voucher&>) {
-          body.accepts_test_voucher = engine_.accepts_test_money();
-        }
         if constexpr (requires { body.channel; }) {
           body.channel = channel_of(source_);
         }

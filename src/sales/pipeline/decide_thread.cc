@@ -43,6 +43,7 @@ void pipeline::impl::decide_in_hand() {
   }
   for (; !in_hand.empty(); in_hand.pop(), ++decided_in_hand) {
     auto& r = in_hand.next();
+    state.take_test_money(test_policy);
     if (dead) {
       refuse_request(r, refusal_code::stopping);
     } else if (without_room) {

@@ -113,7 +113,7 @@ struct pipeline::impl {
 
   std::atomic<bool> stopping = false;
   std::atomic<bool> dead = false;
-  std::atomic<bool> accepts_test_money = true;
+  std::atomic<test_money> test_policy = test_money::mixed;
   std::atomic<bool> is_suspended = false;
   std::atomic<bool> no_room = false;  // the disk is full, or the journal is locked
   std::atomic<refusal_id> no_room_refusal = refusal_code::storage_full;

@@ -386,11 +386,15 @@ availability const& pipeline::seats() const {
 bool pipeline::turns_away(urgency u) {
   return impl_->turns_away(u);
 }
-void pipeline::accept_test_money(bool accepts) {
-  impl_->accepts_test_money = accepts;
+void pipeline::take_test_money(test_money policy) {
+  impl_->test_policy = policy;
 }
 bool pipeline::accepts_test_money() const {
-  return impl_->accepts_test_money;
+  return impl_->test_policy != test_money::refused;
+}
+void pipeline::find_test_sales(std::size_t max, on_test_sales done) {
+  impl_->read({urgency::money}, std::move(done),
+              [=](engine const& e, instant) { return e.find_test_sales(max); });
 }
 void pipeline::suspend(bool is_suspended) {
   impl_->is_suspended = is_suspended;

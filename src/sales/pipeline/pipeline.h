@@ -233,10 +233,12 @@ class pipeline {
   // asked before what a request costs, so that a refusal does not cost the same.
   bool turns_away(urgency);
 
-  // Whether vouchers and passes that were bought without real money can pay; at first they can. The
-  // order service puts it into each command. Any thread.
-  void accept_test_money(bool);
+  // As in the engine, also for the commands that are queued. Any thread.
+  void take_test_money(test_money);
   bool accepts_test_money() const;
+  // As engine::find_test_sales.
+  using on_test_sales = std::move_only_function<void(result<test_sales>)>;
+  void find_test_sales(std::size_t max, on_test_sales);
 
   // While it is suspended, all but reads are refused as `stopping`. Any thread.
   void suspend(bool);

@@ -77,7 +77,8 @@ struct journal_follower::local_stores {
       : log{journal::open_journal(env.config.folder)},
         read_model{env, last_stored_seq(*log)},
         projected_at_start{read_model.orders->applied_seq()},
-        reporting{env.config.folder, env.catalog, *log, leaders_books_basis(env)} {}
+        reporting{env.config.folder, env.catalog, *log, leaders_books_basis(env),
+                  is_staging(env.config.arguments)} {}
 
   std::unique_ptr<journal::log> const log;  // of the reporting threads
   std::mutex log_mutex;

@@ -28,6 +28,7 @@ struct public_facts {
   std::vector<demo_account> demo_accounts;  // shown to everybody: only those of a demo
   bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
   bool rehearsal = false;    // as server_config::is_rehearsal
+  bool is_behind_proxy = false;
   live_value<connected_services> connected = {};
   live_value<bool> is_replaced{false};  // as offsite::copy_status::is_replaced
 };

@@ -19,6 +19,7 @@
 #include "platform/text/ascii.h"
 #include "retail/payment/shop_front.h"
 #include "server/connections/service.h"
+#include "server/connections/test_mode.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/storage/backup_repository.h"
 #include "server/storage/same_disk.h"
@@ -65,11 +66,12 @@ class overview {
                                       [this](section const& each) { return section_json(each); }),
         .checklist = {
             {"timetable", has_timetable},
+            {"fares", !c_.catalog.prices().assumed},
             {"site", settings_.has_site()},
             {"https", site_.starts_with("https://")},
             {"mail", services_.has_mail && !writes_mail_to_folder()},
             {"payments", takes_money},
-            {"test_mode", !c_.payments.is_in_test_mode(c_.schedule.money)},
+            {"test_mode", !c_.payments.is_in_test_mode()},
             {"backups", has_backup_elsewhere() ||
                             (copy_.copied_until && copy_.error.empty() && !is_copy_on_data_disk())},
             {"tax", !invoicing.taxes.rates.empty()},
@@ -148,9 +150,11 @@ class overview {
     auto const money = c_.schedule.money;
     warn("site_required", of.needs_site() && !is_overridden && !settings_.has_site());
     if (auto const provider = provider_of(of)) {
-      warn("test_keys", provider->is_in_test_mode());
+      auto const is_test_in_live_shop =
+          provider->is_in_test_mode() && !c_.payments.is_in_test_mode();
+      warn(is_test_in_live_shop ? "test_keys_unused" : "test_keys", provider->is_in_test_mode());
       warn(provider->takes(money) ? "only_refunds" : "wrong_currency",
-           !c_.payments.takes(api::method_of(of.brand().value()), money));
+           !is_test_in_live_shop && !c_.payments.takes(api::method_of(of.brand().value()), money));
     } else if (of.id == section_id::mail) {
       warn("guests_need_mail", !services_.has_mail && !services_.has_sms &&
                                    c_.catalog.limits.guest_checkout == sale_limits::guest_rule::on);
@@ -233,6 +237,7 @@ std::unexpected<api::api_error> with_reason(rejection const& refused) {
 void add_endpoints(api::endpoint_table& table,
                    service& settings,
                    repository_source const& backups) {
+  add_test_mode_endpoints(table, settings.config().site);
   table.add<api::op::listConnections>(
       [&settings, backups](request_context const& c) -> result<contract::Connections> {
         return overview{c, settings, backups}.json();

@@ -263,7 +263,8 @@ api::payment_counter::offer read_payments(stored_sections const& stored,
   auto const is_open =
       with.config.sandbox && (choice == nullptr ? with.config.arguments.sandbox != "opt-in"
                                                 : value_of(*choice, "enabled") == "true");
-  auto out = api::payment_counter::offer{.play = is_open ? sandbox::open : sandbox::shut};
+  auto out = api::payment_counter::offer{.play = is_open ? sandbox::open : sandbox::shut,
+                                         .is_staging = is_staging(with.config.arguments)};
   if (auto const& file = with.config.arguments.payments) {
     auto files = system_io{};
     out.providers = payment::load_providers(*file, files, client, with.time, with.random);
@@ -278,6 +279,13 @@ api::payment_counter::offer read_payments(stored_sections const& stored,
       out.providers[std::to_underlying(*brand)] = read_provider(each, *values, client, with);
     } catch (std::exception const& e) {
       problems[each.id] = without_secrets(e.what(), each, *values);
+    }
+  }
+  // One provider with live keys makes the whole shop live.
+  auto const is_live = [](auto const& each) { return each && !each->is_in_test_mode(); };
+  if (!out.is_staging && std::ranges::any_of(out.providers, is_live)) {
+    for (auto i = std::size_t{0}; i < out.providers.size(); ++i) {
+      if (!is_live(out.providers[i])) out.only_refunds[i] = true;
     }
   }
   return out;

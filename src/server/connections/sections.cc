@@ -127,7 +127,8 @@ std::vector<section> make_sections() {
 // Keys must not cross a network unencrypted.
 bool is_safe_url(std::string const& url) {
   auto const to = outbound::destination_in(url);
-  return to && (to->scheme == "https" || (to->scheme == "http" && is_loopback_host(to->host)));
+  return to &&
+         (to->scheme == "https" || (to->scheme == "http" && outbound::is_loopback_host(to->host)));
 }
 
 // Empty if there is none.
@@ -188,12 +189,6 @@ std::string_view overriding_flag(section_id id, serve_arguments const& given) {
       return "";
   }
   std::unreachable();
-}
-
-bool is_loopback_host(std::string const& host) {
-  auto const address = ip_address_in(host);
-  return host == "localhost" ||
-         (address && outbound::kind_of(*address) == outbound::address_kind::loopback);
 }
 
 std::string value_of(field_values const& values, std::string_view name) {

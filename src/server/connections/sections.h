@@ -68,8 +68,6 @@ section const& section_of(section_id);
 // The flag that takes precedence over a section; empty if none does.
 std::string_view overriding_flag(section_id, serve_arguments const&);
 
-bool is_loopback_host(std::string const&);
-
 using field_values = std::map<std::string, std::string, std::less<>>;
 using stored_sections = std::map<section_id, field_values>;
 

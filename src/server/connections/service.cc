@@ -6,9 +6,11 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/ip/address_kind.h"
 #include "server/common/connection_refusals.h"
 #include "server/connections/section_checks.h"
 #include "server/connections/sms_section.h"
+#include "server/connections/test_mode.h"
 #include "server/settings/listen_address.h"
 
 namespace chepiao::app::connections {
@@ -56,7 +58,8 @@ bool service::has_site() const {
 result<void> service::require_private() const {
   auto const& given = config().arguments;
   if (config().demo == demo_policy::create &&
-      (!given.proxies.empty() || !is_loopback_host(parse_listen_address(given.listen).host))) {
+      (!given.proxies.empty() ||
+       !outbound::is_loopback_host(parse_listen_address(given.listen).host))) {
     return refuse(refusal_code::public_demo);
   }
   return {};
@@ -209,12 +212,10 @@ void service::use(section_id id, field_values const* values) {
 
 void service::apply_payments(state& next) {
   auto offer = read_payments(next.stored, office_->client(), deps_.with, next.problems);
+  enter_mode_of(offer, office_->sales(), deps_.store.records);
   office_->use(offer.providers);
   offer.providers = office_->providers();
   offer.cashier = &office_->cashier();
-  auto const is_test = [](auto const& provider) { return provider && provider->is_in_test_mode(); };
-  office_->sales().accept_test_money(offer.play == api::payment_counter::sandbox::open ||
-                                     std::ranges::any_of(offer.providers, is_test));
   deps_.payments.replace(std::move(offer));
 }
 

@@ -76,7 +76,7 @@ struct serve_arguments {
   int retention_years = kDefaultRetentionYears;   // 0: for ever
   int clock_gap_days = kClockGapDays;             // 0: any gap is believed
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
-  std::string sandbox = "auto";                   // or "off", "opt-in"
+  std::string sandbox = "auto";                   // or "off", "opt-in", "staging"
   std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md
   std::optional<std::filesystem::path> wechat_domain_file;
   std::filesystem::path tls_certificate;

@@ -47,6 +47,10 @@ bool has_sandbox(serve_arguments const& a) {
          ((!a.payments && !a.agency_only) || a.run == serve_arguments::mode::demo);
 }
 
+bool is_staging(serve_arguments const& a) {
+  return a.sandbox == "staging" || a.run == serve_arguments::mode::demo;
+}
+
 server_config config_of(std::filesystem::path const& folder, serve_arguments const& a) {
   auto files = system_io{};
   auto current = current_version(version_store{files, folder});
@@ -73,6 +77,7 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
       .demo = is_demo,
       .demo_accounts = is_demo ? demo_accounts::list() : std::vector<api::demo_account>{}};
   config.facts.agency_only = a.agency_only;
+  config.facts.is_behind_proxy = !a.proxies.empty();
   if (auto const restored = read_restore_record(folder)) {
     config.accounts.restored_at = restored->restored_at;
     config.is_rehearsal = config.facts.rehearsal = restored->is_rehearsal;

@@ -54,9 +54,15 @@ struct server_config {
 
 // Whether these settings let buyers pay without money, and the warning if they do.
 bool has_sandbox(serve_arguments const&);
-inline constexpr auto kSandboxWarning = std::string_view{
-    "the payment sandbox is on: anyone can get test tickets without paying. Before you sell, set "
-    "--payments or --sandbox off, or connect a provider under Go live in the console"};
+// Whether no money is real here, so that anybody may pay with test money, and the figures count it.
+bool is_staging(serve_arguments const&);
+inline std::string_view sandbox_warning(serve_arguments const& arguments) {
+  return is_staging(arguments)
+             ? "the payment sandbox is on: anyone can get test tickets without paying"
+             : "the payment sandbox is on: the shop is in test mode, and only staff and testers "
+               "can pay online. Before you sell, follow Go live in the console, or set --payments "
+               "or --sandbox off";
+}
 
 // Reads the arguments of `chepiao serve`, the files that they name, and the catalog in the data
 // folder. Throws what reading those throws.

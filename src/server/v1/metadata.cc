@@ -145,7 +145,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on &&
                         (connected.has_mail || connected.has_sms),
       .sends_email = connected.has_mail,
-      .test_mode = c.offered_payments.is_in_test_mode(c.schedule.money),
+      .test_mode = c.offered_payments.is_in_test_mode(),
       .demo_accounts = {}};
   out.country = c.catalog.country;
   out.names_later = limits.name_changes == sale_limits::name_change_rule::buyer;

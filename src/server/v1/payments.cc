@@ -8,6 +8,7 @@
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/payment_minimum.h"
 #include "retail/payment/pipeline_till.h"
+#include "sales/command/product_refusals.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/payment_id.h"
@@ -15,6 +16,7 @@
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
+#include "server/endpoint/testers.h"
 #include "server/v1/endpoints.h"
 #include "server/v1/payment_json.h"
 #include "server/v1/wechat_sheet.h"
@@ -70,15 +72,20 @@ struct payment_input {
 
 result<payment_input> read_payment(request_context const& c) {
   constexpr auto kWordBytesMax = std::size_t{64};
+  constexpr auto kPreviewBytesMax = std::size_t{128};
   auto const order = TRY(order_id_in_path(c));
   auto const key = TRY(idempotency_key(c.request));
   auto memory = json_memory{};
   auto const body = TRY(parse_body(c.request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"method", "device"}));
+  TRY(fields.only({"method", "device", "preview"}));
   auto const method = method_named(TRY(fields.text("method", kWordBytesMax)));
   if (!method || !c.payments.takes(*method, c.schedule.money)) {
     return refuse(refusal_code::unsupported_payment_method, "method");
+  }
+  if (c.payments.is_for_testers(*method)) {
+    auto const preview = fields.has("preview") ? TRY(fields.text("preview", kPreviewBytesMax)) : "";
+    if (!is_tester(c, preview)) return refuse(refusal_code::test_payment_not_allowed, "method");
   }
   auto const device = fields.has("device") ? TRY(fields.text("device", kWordBytesMax)) : "computer";
   auto const is_inside_wechat = device == "wechat" && *method == payment_method::wechat_pay &&
@@ -206,6 +213,21 @@ async_result<contract::Payment> get_payment(request_context const& c) {
       });
 }
 
+async_result<contract::OwnPaymentMethods> list_own_methods(request_context const& c,
+                                                           contract::Preview const& body) {
+  auto const id = TRY(order_id_in_path(c));
+  auto methods = c.payments.methods(c.schedule.money);
+  if (!is_tester(c, body.preview.value_or(""))) {
+    std::erase_if(methods, [&](payment_method each) { return c.payments.is_for_testers(each); });
+  }
+  auto const find = [&](auto done) { c.sales.find_order(id, c.caller, std::move(done)); };
+  return async_result<order_view>::from(find).then(
+      [methods](order_view const&) -> result<contract::OwnPaymentMethods> {
+        return contract::OwnPaymentMethods{
+            contract::list_of(methods, [](payment_method each) { return api::name_of(each); })};
+      });
+}
+
 async_result<contract::Balance> get_balance(request_context const& c) {
   auto const find = [&](auto done) { c.sales.find_balance(c.caller, std::move(done)); };
   return async_result<minor_units>::from(find).then(
@@ -310,6 +332,7 @@ void add_payment_endpoints(endpoint_table& table) {
   table.add_callback<op::takePaymentNotice>(take_payment_notice);
   table.add<op::getPayment>(get_payment);
   table.add<op::openWeChatSheet>(open_wechat_sheet);
+  table.add<op::findOwnPaymentMethods>(list_own_methods);
   table.add<op::getBalance>(get_balance);
 }
 

@@ -23,7 +23,7 @@ back_office_module::back_office_module(module_environment const& env,
                                        identity const& accounts)
     : records{env.config.folder},
       basis{fixed_books_basis(env, records, log)},
-      reporting{env.config.folder, env.catalog, log, basis},
+      reporting{env.config.folder, env.catalog, log, basis, is_staging(env.config.arguments)},
       note_cipher{staff_note_keys(accounts), env.random},
       counter{records, note_cipher, reporting.sums, sales},
       sales_{sales} {

@@ -14,11 +14,13 @@ namespace chepiao::app {
 reporting_stores::reporting_stores(std::filesystem::path const& data_folder,
                                    live_catalog& catalog,
                                    journal::log& log,
-                                   accounting::books_basis const& basis)
+                                   accounting::books_basis const& basis,
+                                   bool counts_test_orders)
     : sums{{.file = data_folder / kSumsFile,
             .commit_interval = milliseconds{200},
             .lag_limit = seconds{1}},
-           {cash_fold_definition(), reports::sales_fold(catalog, basis), voucher_register_fold()},
+           {cash_fold_definition(), reports::sales_fold(catalog, basis, counts_test_orders),
+            voucher_register_fold()},
            [&log](std::uint64_t seq) { return log.find(seq); }},
       index{{.file = data_folder / kReportingFile,
              .commit_interval = seconds{4},

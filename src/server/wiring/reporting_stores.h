@@ -16,7 +16,8 @@ struct reporting_stores {
   reporting_stores(std::filesystem::path const& data_folder,
                    live_catalog&,
                    journal::log&,
-                   accounting::books_basis const&);
+                   accounting::books_basis const&,
+                   bool counts_test_orders);
 
   // The source is read by two threads.
   void start(journal_source const&);

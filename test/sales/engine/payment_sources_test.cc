@@ -2,7 +2,9 @@
 
 #include <chrono>
 #include <string>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "sales/booking/money/voucher_state.h"
 #include "test/sales/engine/memory_archive.h"
@@ -33,6 +35,9 @@ class payment_sources : public test::product_test {
   void complete_card(std::uint64_t n) {
     auto const amount = sales.machine.find_payment({9, n}, kBuyer).value().amount;
     ASSERT_EQ(ask(take_payment{{9, n}, amount, {}, "pi_" + std::to_string(n)}), "ok");
+  }
+  take_payment test_payment_of(std::uint64_t n) {
+    return {{9, n}, sales.machine.find_payment({9, n}, kBuyer).value().amount, {}, "pi_test", true};
   }
   void pay_by_card(std::uint64_t n) {
     begin_by_card(n);
@@ -278,12 +283,51 @@ TEST_F(payment_sources, test_purchases_pay_for_nothing_in_a_live_shop) {
   ride.passengers[0].accepts_test_pass = false;
   EXPECT_EQ(ask(ride), "test_purchase");
   ASSERT_EQ(ask(hold_of(3, {leg(0, 0, 2)})), "ok");
-  EXPECT_EQ(ask(redeem_voucher{.order = id(3),
-                               .account = kBuyer,
-                               .voucher = order(2).vouchers.voucher,
-                               .payment = {8, 1},
-                               .accepts_test_voucher = false}),
-            "test_purchase");
+  sales.machine.take_test_money(test_money::refused);
+  EXPECT_EQ(redeem(3, order(2).vouchers.voucher), "test_purchase");
+  EXPECT_EQ(ask(pay_order{id(3), kBuyer}), "unsupported_payment_method");
+}
+
+TEST_F(payment_sources, a_test_payment_that_arrives_in_a_live_shop_buys_nothing) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  sales.machine.take_test_money(test_money::refused);
+  ASSERT_EQ(ask(test_payment_of(1)), "ok");
+  EXPECT_EQ(order(1).status, order_status::reserved);
+}
+
+TEST_F(payment_sources, test_money_and_real_money_never_share_a_booking) {
+  sales.machine.take_test_money(test_money::apart);
+  issue(500);
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  auto const late = test_payment_of(1);
+  ASSERT_EQ(redeem(1, kGoodwill), "ok");
+  EXPECT_EQ(ask(pay_order{id(1), kBuyer}), "test_and_real_money");
+  ASSERT_EQ(ask(late), "ok");
+  EXPECT_EQ(order(1).status, order_status::reserved);
+}
+
+TEST_F(payment_sources, ending_the_test_sales_leaves_real_ones_and_no_refund_to_send) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  ASSERT_EQ(ask(test_payment_of(1)), "ok");
+  order_pass(2);
+  ASSERT_EQ(ask(pay_order{id(2), kBuyer}), "ok");
+  ASSERT_EQ(ask(order_card{.order = id(3), .account = kBuyer, .product = "gift"}), "ok");
+  ASSERT_EQ(ask(pay_order{id(3), kBuyer}), "ok");
+  ASSERT_EQ(ask(hold_of(4, {leg(0, 0, 2)})), "ok");
+  pay_by_card(4);
+
+  auto const found = sales.machine.find_test_sales(10);
+  EXPECT_EQ(found.orders, (std::vector{id(1), id(2), id(3)}));
+  EXPECT_EQ(std::tuple(found.tickets, found.passes, found.gift_cards), std::tuple(1U, 1U, 1U));
+  for (auto const n : {1U, 2U, 3U, 4U}) {
+    ASSERT_EQ(ask(end_test_order{id(n)}), "ok");
+    EXPECT_EQ(order(n).status, n == 4 ? order_status::ticketed : order_status::refunded);
+  }
+  EXPECT_EQ(sales.machine.find_test_sales(10).order_count, 0U);
+  EXPECT_TRUE(sales.machine.under_way({}, 10).due.empty());
 }
 
 TEST_F(payment_sources, a_rest_below_the_minimum_is_raised_and_its_excess_goes_back) {

@@ -153,6 +153,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"POST", "/api/v1/payments/{id}/wechat-sheet", access::signed_in, 404,
      R"({"code":"c","state":"s"})"},
     {"GET", "/api/v1/balance", access::signed_in},
+    {"POST", "/api/v1/orders/{id}/payment-method-searches", access::owner, 200, "{}"},
     {"POST", "/api/v1/payment-notices/{name}", access::everybody, 404, "{}"},
     {"POST", "/api/v1/orders/{id}/cancel", access::owner, 200, "{}"},
     {"POST", "/api/v1/orders/{id}/refunds", access::owner, 200, "{}", "TICKETED"},
@@ -924,6 +925,9 @@ inline constexpr auto kRows = std::to_array<row>({
     {"PUT", "/api/v1/admin/connections/{name}", access::staff, 200, R"({"values":{}})"},
     {"POST", "/api/v1/admin/connections/{name}/test", access::staff, 204, R"({"values":{}})"},
     {"DELETE", "/api/v1/admin/connections/{name}", access::staff},
+    {"GET", "/api/v1/admin/test-sales", access::staff},
+    {"DELETE", "/api/v1/admin/test-sales", access::staff, 204},
+    {"POST", "/api/v1/admin/preview-links", access::staff},
     {"GET", "/api/v1/admin/backups", access::staff},
     {"POST", "/api/v1/admin/backups", access::staff, 404},  // this server has no backup job
     {"POST", "/api/v1/admin/backups/accept-folder", access::staff, 202},

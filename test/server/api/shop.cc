@@ -73,6 +73,7 @@ tax = [{ from = 2020-01-01, permille = 90 },
 void shop::open() {
   auto config = small_server_config(folder_.path(), world_, limits_);
   config.abuse_rules = watched_;
+  config.arguments.sandbox = "staging";
   config.facts.sample_data = config.facts.demo = true;
   config.facts.demo_accounts = {{"demo", "demo-password"}};
   config.catalog = catalog_of(world_);

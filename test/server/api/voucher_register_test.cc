@@ -81,7 +81,7 @@ TEST_F(voucher_register, keeps_a_test_pass_out_of_a_live_shops_searches) {
   auto const pass = pay(order_pass());
   auto const party = object{{"passengers", list{object{{"pass_id", at(pass, "/order_id")}}}}};
   post("parties", party);
-  world.backend().sales.writer.accept_test_money(false);
+  world.backend().sales.writer.take_test_money(test_money::refused);
   EXPECT_EQ(refusal_of("POST", "parties", party), "test_purchase");
 }
 

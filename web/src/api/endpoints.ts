@@ -1,5 +1,6 @@
 import { get, getBlob, getText, patch, post, put, remove, url } from './client'
 import type { Query } from './contract'
+import { previewToken } from './preview'
 import type {
   BookingChange, EmailWish, FactorEnrolment, Farewell, InvoiceBuyer, Journey, JourneyQuery, LetterProof, Me, NewAccount, NewNotificationChannel, NewOrder,
   NewPassenger, NewSession, NewWaiting, NewWatchJob, Order, Payment, PaymentMethod, ProviderReturn, Schemas,
@@ -74,10 +75,11 @@ export const api = {
     get('/bookings/{reference}/journeys/{journey_id}/alternatives', { path: { reference, journey_id }, signal }),
   order: (id: string) => get('/orders/{id}', { path: { id } }),
   // With money that is there: the order is paid then.
-  pay: (id: string, key: string, method: PaymentMethod = 'sandbox') => post('/orders/{id}/payments', { path: { id }, body: { method }, key }) as Promise<Order>,
+  pay: (id: string, key: string, method: PaymentMethod = 'sandbox') => post('/orders/{id}/payments', { path: { id }, body: { method, preview: previewToken() }, key }) as Promise<Order>,
   // With a provider: the buyer goes on there.
   beginPayment: (id: string, method: PaymentMethod, device: Schemas['NewPayment']['device'], key: string) =>
-    post('/orders/{id}/payments', { path: { id }, body: { method, device }, key }) as Promise<Payment>,
+    post('/orders/{id}/payments', { path: { id }, body: { method, device, preview: previewToken() }, key }) as Promise<Payment>,
+  ownPaymentMethods: (id: string) => post('/orders/{id}/payment-method-searches', { path: { id }, body: { preview: previewToken() } }),
   weChatSheet: (id: string, code: string, state: string) => post('/payments/{id}/wechat-sheet', { path: { id }, body: { code, state } }),
   payment: (id: string) => get('/payments/{id}', { path: { id } }),
   cancel: (id: string, key: string) => post('/orders/{id}/cancel', { path: { id }, body: {}, key }),

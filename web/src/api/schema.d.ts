@@ -2625,7 +2625,7 @@ export interface paths {
         get?: never;
         /**
          * Test a section, store it and put it in force
-         * @description If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it. Saving a payment provider turns the sandbox off.
+         * @description If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it. Saving a payment provider turns the sandbox off. A change that takes the shop out of test mode also does `endTestSales`.
          */
         put: operations["saveConnection"];
         post?: never;
@@ -4754,6 +4754,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/preview-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a link that lets its holder pay with test money
+         * @description It works for seven days, and only while the shop is in test mode.
+         */
+        post: operations["createPreviewLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/promo-codes": {
         parameters: {
             query?: never;
@@ -5607,6 +5627,27 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/test-sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the test orders that going live would end */
+        get: operations["listTestSales"];
+        put?: never;
+        post?: never;
+        /**
+         * End the test orders and free their seats
+         * @description Tickets, passes and unspent gift cards are refunded in full, and waitlist requests are cancelled. The shop's mode stays as it is.
+         */
+        delete: operations["endTestSales"];
         options?: never;
         head?: never;
         patch?: never;
@@ -8128,6 +8169,26 @@ export interface paths {
         get: operations["getPassQr"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{id}/payment-method-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the payment methods that I may use for an order
+         * @description They are the settings' `payment_methods`, except in test mode, where only staff and testers get the test methods.
+         */
+        post: operations["findOwnPaymentMethods"];
         delete?: never;
         options?: never;
         head?: never;
@@ -12448,7 +12509,7 @@ export interface components {
             problem?: string;
             /** @description It was saved in the console. */
             stored: boolean;
-            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
+            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "test_keys_unused" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
         };
         CorrectedEmail: {
             /** @description False without a mail server or valid tickets. */
@@ -14069,7 +14130,7 @@ export interface components {
         GoLiveStep: {
             done: boolean;
             /** @enum {string} */
-            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms" | "tax_distances";
+            name: "timetable" | "fares" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms" | "tax_distances";
         };
         Grant: {
             /** @description Only in the list, for callers who may grant roles over the whole operator. */
@@ -15160,6 +15221,8 @@ export interface components {
              */
             device?: "computer" | "phone" | "wechat";
             method: components["schemas"]["PaymentMethod"];
+            /** @description The token of a preview link. It allows test payments in test mode. */
+            preview?: string;
         };
         NewPhone: {
             /** @description With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter. */
@@ -15935,6 +15998,9 @@ export interface components {
             text?: string;
             ticket_ids?: string[];
         };
+        OwnPaymentMethods: {
+            methods: components["schemas"]["PaymentMethod"][];
+        };
         Party: {
             /** @description For the parameter `party`. */
             party: string;
@@ -16214,6 +16280,17 @@ export interface components {
             near?: string;
             near_en?: string;
         };
+        Preview: {
+            /** @description The token of a preview link. It allows test payments in test mode. */
+            preview?: string;
+        };
+        PreviewLink: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description What a program sends as `preview` with a payment. */
+            token: string;
+            url: string;
+        };
         /** @description One step in the calculation of a price. */
         PriceStep: {
             /** @description The price after this step. */
@@ -16302,7 +16379,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "sms_unavailable" | "phone_not_reachable" | "too_many_codes" | "sms_code_invalid" | "phone_taken" | "phone_signs_in" | "name_change_closed" | "ask_seller" | "choose_passengers" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "wechat_authorization_invalid" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "sms_unavailable" | "phone_not_reachable" | "too_many_codes" | "sms_code_invalid" | "phone_taken" | "phone_signs_in" | "name_change_closed" | "ask_seller" | "choose_passengers" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "test_and_real_money" | "test_payment_not_allowed" | "fares_not_set" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "wechat_authorization_invalid" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -17361,7 +17438,7 @@ export interface components {
                 title_en: string;
                 title_zh: string;
             } | null;
-            /** @description Tickets can be had without money: the sandbox is on, or a payment provider has test keys. */
+            /** @description The sandbox is on, or the payment providers have test keys. `findOwnPaymentMethods` says whether you may use them. */
             test_mode?: boolean;
             /** @description Tickets in one order, one for each passenger and leg. */
             tickets_max?: number;
@@ -17909,6 +17986,21 @@ export interface components {
             text: components["schemas"]["ShopText"];
             title: components["schemas"]["ShopText"];
             version: number;
+        };
+        TestSales: {
+            gift_cards: number;
+            /** @description With unpaid orders that have a test voucher or pass. */
+            order_count: number;
+            /** @description The first 20. */
+            orders: {
+                /** Format: date-time */
+                created_at: string;
+                order_id: string;
+                reference: string;
+            }[];
+            passes: number;
+            tickets: number;
+            waitlist_requests: number;
         };
         TextTranslation: {
             /** @description The English text, such as a `name_en`, or else the only one. */
@@ -28586,6 +28678,29 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    createPreviewLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreviewLink"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listPromoCodes: {
         parameters: {
             query?: {
@@ -30402,6 +30517,51 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listTestSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Those that still hold a seat or a value. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestSales"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    endTestSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description None is left. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -35305,6 +35465,38 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    findOwnPaymentMethods: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Preview"];
+            };
+        };
+        responses: {
+            /** @description Best first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnPaymentMethods"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-// One line that says what is not real: the timetable, the payments or both.
+// One line that says what is not real: the timetable, the payments or the fares.
 import { computed } from 'vue'
 import { useSettingsStore } from '@/stores/settings'
 
 const store = useSettingsStore()
 const message = computed(() => {
-  const hasSandbox = store.settings?.payment_methods.includes('sandbox')
-  const isTest = hasSandbox || store.settings?.test_mode
-  if (store.settings?.sample_data) return isTest ? 'app.sampleAndSandbox' : 'app.sample'
-  if (hasSandbox) return 'app.sandbox'
-  return isTest ? 'app.testMode' : undefined
+  const { test_mode: isTest, sample_data: isSample, fares_assumed: isAssumed, has_trains: hasTrains } = store.settings ?? {}
+  if (isSample) return isTest ? 'app.sampleAndSandbox' : 'app.sample'
+  if (isTest) return 'app.testMode'
+  return isAssumed && hasTrains ? 'app.faresNotSet' : undefined
 })
 </script>
 

@@ -1,10 +1,14 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
+import { keepPreviewToken } from '@/api/preview'
 import { shopPageRoutes } from '@/features/shop/routes'
 import { guestDestination } from '@/features/guest/guestGuard'
 import { useSessionStore } from '@/stores/session'
 import SearchView from '@/views/SearchView.vue'
 import { consoleAddress } from './consoleAddress'
 import { restoreScroll } from './restoreScroll'
+
+// Before the router reads the address.
+keepPreviewToken()
 
 const NotFoundView = () => import('@/views/NotFoundView.vue')
 

@@ -37,7 +37,7 @@ result<outcome> decide_take(book const& b,
   auto& received = std::get<payment_received>(out.events.emplace_back(
       payment_received{.payment = asked.payment, .pays_for = {}, .reference = asked.reference}));
   auto const slot = b.slot_of(row.order);
-  if (slot == book::kNone) {
+  if (slot == book::kNone || asked.goes_back) {
     return out;
   }
   auto const& o = b.order(slot);

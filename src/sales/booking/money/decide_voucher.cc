@@ -30,9 +30,6 @@ result<outcome> decide(book const& b, sale const& s, redeem_voucher const& asked
   if (voucher.is_void || voucher.balance == minor_units{}) {
     return refuse(refusal_code::unknown_voucher, "code");
   }
-  if (is_test_voucher(asked.voucher) && !asked.accepts_test_voucher) {
-    return refuse(refusal_code::test_purchase, "code");
-  }
   auto const amount = std::min(voucher.spendable(), b.due(slot));
   if (amount == minor_units{}) return refuse(refusal_code::voucher_blocked, "code");
   if (b.payments().find(asked.payment) != nullptr) {

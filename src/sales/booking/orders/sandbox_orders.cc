@@ -52,4 +52,20 @@ bool is_test_order(book const& b, std::uint32_t slot, order_status status) {
   }
 }
 
+money_kinds money_so_far(book const& b, std::uint32_t slot) {
+  auto out = money_kinds{};
+  auto const add = [&](bool is_test) { (is_test ? out.has_test : out.has_real) = true; };
+  if (auto const row = b.supplement(slot); row.redemptions > 0) add(row.has_test_voucher);
+  auto const& own = b.order(slot);
+  for (auto i = std::size_t{0}; b.has_offers() && i < own.tickets; ++i) {
+    if (auto const& pass = b.offer(b.ticket(own, i))->pass) add(pass->is_test);
+  }
+  if (auto const* const change = b.changes().find(slot)) {
+    if (auto const old = b.slot_of(change->old_order); old != book::kNone) {
+      add(is_test_order(b, old, order_status::ticketed));
+    }
+  }
+  return out;
+}
+
 }  // namespace chepiao

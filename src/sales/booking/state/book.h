@@ -140,6 +140,7 @@ class book {
   // Of an order with tickets, when those in the mask are refunded and earlier ones are as they are.
   order_status status_without(std::uint32_t slot, ticket_mask gone) const;
   std::size_t orders() const { return orders_.size(); }
+  std::size_t order_slots() const { return orders_.slots(); }  // with those that are free
   waiting_orders const& waitlist() const { return waiting_; }
   exchanges const& changes() const { return exchanges_; }
   usage_counters const& habits() const { return conduct_; }

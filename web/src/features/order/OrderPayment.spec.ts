@@ -30,11 +30,14 @@ it('pays once, however often the button is pressed', async () => {
   expect(pay).toHaveBeenCalledOnce()
 })
 
-it('says that a test payment still spends a voucher', () => {
-  expect(shown().text()).toContain('You won’t be charged')
-  const text = shown({ paid_by_voucher: { amount: 5000, currency: 'CNY' } }).text()
-  expect(text).toContain('really taken from its balance')
-  expect(text).not.toContain('You won’t be charged')
+it('offers test payments in test mode only to testers', async () => {
+  useSettingsStore().settings = { payment_methods: ['sandbox'], test_mode: true } as Settings
+  vi.spyOn(api, 'ownPaymentMethods').mockResolvedValueOnce({ methods: ['sandbox'] }).mockResolvedValueOnce({ methods: [] })
+  const [tester, stranger] = [shown(), shown()]
+  await flushPromises()
+  expect(tester.text()).toContain('You won’t be charged')
+  expect(stranger.text()).toContain('Online payment isn’t available')
+  expect(button(stranger, 'Pay').attributes('disabled')).toBeDefined()
 })
 
 it('tries a failed payment again with the same key', async () => {

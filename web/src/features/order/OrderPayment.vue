@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
+import { api } from '@/api/endpoints'
 import type { Order, Payment, PaymentMethod } from '@/api/types'
+import { useLoad } from '@/composables/useLoad'
 import { useGuestStore } from '@/features/guest/guestStore'
 import OpenInBrowser from '@/features/payment/OpenInBrowser.vue'
 import PaymentMethods from '@/features/payment/PaymentMethods.vue'
@@ -32,10 +34,15 @@ const asking = ref(false)
 const settings = useSettingsStore()
 const guest = useGuestStore()
 const due = computed(() => order.due ?? order.total)
+// In test mode, only the server knows whether this buyer is a tester.
+const own = useLoad(() => api.ownPaymentMethods(order.order_id))
+const asksServer = computed(() => settings.settings?.test_mode === true && !settings.settings.demo)
+watch(asksServer, (asks) => asks && own.load(), { immediate: true })
+const offered = computed(() => (asksServer.value ? own.data.value?.methods : settings.settings?.payment_methods))
 // Providers refuse an amount of zero, and guests have no balance.
 const methods = computed<PaymentMethod[]>(() => {
   if (!due.value.amount) return ['balance']
-  return settings.settings?.payment_methods.filter((each) => each !== 'balance' || !guest.canOpen(order.order_id)) ?? []
+  return offered.value?.filter((each) => each !== 'balance' || !guest.canOpen(order.order_id)) ?? []
 })
 const hasSheet = computed(() => settings.settings?.wechat_jsapi === true && methods.value.includes('wechat_pay') && isWeChatOnPhone())
 const weChat = useTemplateRef('weChat')
@@ -87,12 +94,13 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
     <OpenInBrowser v-if="method && isBlocked" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
     <UiProblem :problem="pay.problem.value ?? begin.problem.value" class="mt-4" />
     <UiProblem v-if="!method" :problem="settings.problem" :retry="settings.load" class="mt-4" />
+    <UiProblem :problem="own.problem.value" :retry="own.load" class="mt-4" />
     <p v-if="order.replaces" class="mt-3">{{ order.replaces.extras_only ? pt('extras.pending') : $t('change.pending') }}</p>
     <p v-if="charged.amount > due.amount" class="mt-3">
       {{ $t('order.payMinimum', { minimum: money(charged), excess: money({ ...due, amount: charged.amount - due.amount }) }) }}
     </p>
-    <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t(order.paid_by_voucher ? 'order.payMethodWithVoucher' : 'order.payMethod') }}</p>
-    <p v-if="due.amount && settings.settings && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
+    <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t('order.payMethod') }}</p>
+    <p v-if="due.amount && offered && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
       {{ $t(method ? 'order.balanceOnly' : 'order.counterOnly') }}
     </p>
     <UiDialog v-if="asking" :heading="$t(`${subject}.cancelHeading`)" @close="asking = false">

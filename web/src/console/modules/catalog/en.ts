@@ -291,7 +291,7 @@ export default {
     repaired: 'Repaired rows',
     clean: 'Every row was read without a finding.',
     formationsAssumed: 'Some services name no vehicle, so their seats are assumed. Check them before you sell.',
-    faresAssumed: 'The fares are estimates. Check them before you sell.',
+    faresAssumed: 'The fares are estimates. Enter your own under Fares, or accept these there, before you can sell for real money.',
     place: '{file}, line {line}',
     more: '{count} more are in the download.',
     formats: { gtfs: 'GTFS feed', native: 'chepiao tables', cn: 'National timetable tables' },

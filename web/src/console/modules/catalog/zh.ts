@@ -228,7 +228,7 @@ export default {
     repaired: '已修正的行',
     clean: '所有行均已顺利导入。',
     formationsAssumed: '部分班次未指定车型，其座位是推定的。请在售票前核对车型。',
-    faresAssumed: '票价是推定的，请在售票前核对。',
+    faresAssumed: '票价是推定的。请先在“票价”页面填写或确认票价，之后才能实际收款售票。',
     place: '{file} 第 {line} 行',
     more: '另有 {count} 条，见完整报告。',
     formats: { gtfs: 'GTFS 数据', native: 'chepiao 格式的表格', cn: '全国铁路时刻表' },

@@ -16,11 +16,12 @@ import { stopReason } from './offsite'
 import OffsiteState from './OffsiteState.vue'
 import SectionCard from './SectionCard.vue'
 import SectionForm from './SectionForm.vue'
+import TestModeSection from './TestModeSection.vue'
 
 type Step = Connections['checklist'][number]['name']
 
 // The steps that are done on another page.
-const pages = { timetable: '/setup', second_factor: '/staff/two-step', tax: '/settings#tax-rates', tax_distances: '/settings#tax-rates', seller_address: '/settings#seller-address', terms: '/shop/pages/terms' }
+const pages = { timetable: '/setup', fares: '/catalog/fares', second_factor: '/staff/two-step', tax: '/settings#tax-rates', tax_distances: '/settings#tax-rates', seller_address: '/settings#seller-address', terms: '/shop/pages/terms' }
 const isElsewhere = (step: Step): step is keyof typeof pages => step in pages
 
 const router = useRouter()
@@ -75,6 +76,7 @@ watch(missing, (steps) => {
           </li>
         </ul>
       </PageSection>
+      <TestModeSection v-if="access.may('listTestSales')" :is-test="missing.includes('test_mode')" />
       <SectionCard v-for="section in data.sections" :key="section.name" v-model:open="opened[section.name]" :section="section">
         <p v-if="section.name === 'site' && section.overridden_by" class="font-mono wrap-anywhere">{{ data.site }}</p>
         <OffsiteState v-if="section.copy && opened[section.name]" :copy="section.copy" @outdated="connections.reload" />

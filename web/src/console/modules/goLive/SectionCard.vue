@@ -18,7 +18,7 @@ const state = computed(() => {
   if (section.problem || section.copy?.error || section.warnings.includes('wrong_currency')) return { name: 'broken', tone: 'danger' } as const
   if (!section.active) return { name: 'off', tone: 'neutral' } as const
   if (section.warnings.includes('only_refunds')) return { name: 'onlyRefunds', tone: 'warn' } as const
-  if (section.name === 'sandbox' || section.warnings.includes('test_keys')) return { name: 'test', tone: 'warn' } as const
+  if (section.name === 'sandbox' || section.warnings.some((each) => each.startsWith('test_keys'))) return { name: 'test', tone: 'warn' } as const
   return { name: 'on', tone: 'good' } as const
 })
 </script>

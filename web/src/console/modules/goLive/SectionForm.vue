@@ -7,6 +7,7 @@ import { useProblemText } from '@/composables/useProblemText'
 import { confirmAction } from '@/console/composables/confirm'
 import FormField from '@/console/ui/FormField.vue'
 import { useAccessStore } from '@/stores/access'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Connections, Section } from './api'
@@ -14,6 +15,7 @@ import { isUnusedField, stopReason } from './offsite'
 import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
 import { isOtherProvidersField } from './sms'
+import { describeTestSales } from './testSales'
 
 type Action = 'test' | 'save'
 type Values = Record<string, string | undefined>
@@ -27,6 +29,8 @@ const problemText = useProblemText()
 const form = useTemplateRef<HTMLFormElement>('form')
 const advanced = useTemplateRef<HTMLDetailsElement>('advanced')
 const path = { name: section.name }
+const store = useSettingsStore()
+const isProvider = section.fields.some(({ name }) => name === 'only_refunds')
 
 function storedValues(): Values {
   if (section.name === 'site' && !section.stored) return { address: location.origin }
@@ -82,11 +86,25 @@ async function wouldResumeSales(): Promise<boolean> {
 const confirmResuming = async (): Promise<boolean> =>
   !(await wouldResumeSales()) || confirmAction({ heading: t('c.goLive.offsite.resumeHeading'), text: t('c.goLive.offsite.resumeRisk'), action: t('c.goLive.offsite.resume'), danger: true })
 
+// What leaving test mode through this section would end; empty if nothing.
+async function testSalesAtStake(): Promise<string> {
+  if (!store.settings?.test_mode || !(isProvider || (section.name === 'sandbox' && values.value['enabled'] !== 'true'))) return ''
+  const sales = await get('/admin/test-sales').catch(() => undefined)
+  if (sales?.order_count === 0) return ''
+  return t('c.goLive.testSales.ending', { sales: sales ? describeTestSales(sales) : t('c.goLive.testSales.all') })
+}
+
+async function confirmGoingLive(): Promise<boolean> {
+  const ending = await testSalesAtStake()
+  const text = isProvider ? `${t('c.goLive.testSales.ifLiveKeys')} ${ending}` : ending
+  return !ending || confirmAction({ heading: t('c.goLive.testSales.goLiveHeading'), text, action: t('c.goLive.testSales.goLive') })
+}
+
 async function submit(action: Action): Promise<void> {
   if (pending.value) return
   attempted.value = action
   succeeded.value = false
-  if (emptyFields.value.length === 0 && (action === 'test' || await confirmResuming())) await run(action)
+  if (emptyFields.value.length === 0 && (action === 'test' || (await confirmResuming() && await confirmGoingLive()))) await run(action)
   await nextTick()
   const wrong = form.value?.querySelector<HTMLElement>('[aria-invalid=true]')
   if (wrong && advanced.value?.contains(wrong)) advanced.value.open = true
@@ -94,10 +112,10 @@ async function submit(action: Action): Promise<void> {
 }
 
 async function removeSection(): Promise<void> {
-  const isProvider = section.fields.some(({ name }) => name === 'only_refunds')
+  const ending = await testSalesAtStake()
   await confirmAction({
     heading: t('c.goLive.removeHeading', { name: t(`c.goLive.sections.${section.name}.title`) }),
-    text: await wouldResumeSales() ? t('c.goLive.offsite.resumeRisk') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`),
+    text: await wouldResumeSales() ? t('c.goLive.offsite.resumeRisk') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`) + (ending ? ` ${t('c.goLive.testSales.ifLastProvider')} ${ending}` : ''),
     action: t('c.goLive.remove'),
     danger: true,
     async run() {

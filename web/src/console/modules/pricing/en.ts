@@ -159,7 +159,8 @@ export default {
   fares: {
     title: 'Fares',
     description: 'A journey takes the first price found among station fares, area fares, distance bands and rates.',
-    assumed: 'Passengers see these prices as estimates. Once they are your own, turn that off under Adjustments.',
+    accept: 'Accept these fares',
+    assumed: 'These prices are estimates, so nobody can pay real money for a ticket. Check or change them, accept them, and activate the draft.',
   },
   matrix: {
     title: 'Fares between stations',
@@ -350,7 +351,7 @@ export default {
     adjusted: 'Prices after multipliers',
     floor: 'Lowest (% of list price)',
     cap: 'Highest (% of list price)',
-    assumed: 'Shown to passengers as estimates',
+    assumed: 'Estimates, sold only for test money',
   },
   tester: {
     title: 'Price tester',

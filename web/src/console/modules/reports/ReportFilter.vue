@@ -24,8 +24,8 @@ const choices = computed(() => {
   if (name === 'channel') return channels.map((value) => ({ value, text: t(`c.reports.channels.${value}`) }))
   if (name === 'class') return store.settings?.place_classes.map((each) => ({ value: each.class, text: locale.value === 'zh' ? each.name : each.name_en }))
   if (name !== 'method') return undefined
-  const methods = [...realMethods, 'sandbox'].map((value) => ({ value, text: t(`c.reports.methods.${value}`) }))
-  return [{ value: realMethods.join(), text: t('c.reports.methods.real') }, ...methods]
+  // Only a demo counts test sales.
+  return [...realMethods, ...(store.settings?.demo ? ['sandbox'] : [])].map((value) => ({ value, text: t(`c.reports.methods.${value}`) }))
 })
 </script>
 

@@ -41,7 +41,7 @@ export default {
   periods: { day: 'Day', week: 'Week', month: 'Month' },
   currency: 'Currency',
   channels: { web: 'Online', counter: 'Counter', agency: 'Agency' },
-  methods: { real: 'All but sandbox', counter: 'Cash', counter_tenders: 'Card and other tenders', alipay: 'Alipay', wechat_pay: 'WeChat Pay', stripe: 'Stripe', balance: 'Balance', voucher: 'Voucher', agency_prepaid: 'Agency account', on_account: 'On account', sandbox: 'Sandbox (test)' },
+  methods: { counter: 'Cash', counter_tenders: 'Card and other tenders', alipay: 'Alipay', wechat_pay: 'WeChat Pay', stripe: 'Stripe', balance: 'Balance', voucher: 'Voucher', agency_prepaid: 'Agency account', on_account: 'On account', sandbox: 'Sandbox (test)' },
   totals: 'Totals',
   chart: 'Chart of the report. Its numbers are in the table below.',
   allDepartures: 'All departures',

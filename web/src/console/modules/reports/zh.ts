@@ -38,7 +38,7 @@ export default {
   periods: { day: '按日', week: '按周', month: '按月' },
   currency: '币种',
   channels: { web: '线上', counter: '窗口', agency: '代理' },
-  methods: { real: '除沙箱外全部', counter: '现金', counter_tenders: '窗口刷卡及其他', alipay: '支付宝', wechat_pay: '微信支付', stripe: 'Stripe', balance: '余额', voucher: '代金券', agency_prepaid: '代理账户余额', on_account: '挂账（月结）', sandbox: '沙箱（测试）' },
+  methods: { counter: '现金', counter_tenders: '窗口刷卡及其他', alipay: '支付宝', wechat_pay: '微信支付', stripe: 'Stripe', balance: '余额', voucher: '代金券', agency_prepaid: '代理账户余额', on_account: '挂账（月结）', sandbox: '沙箱（测试）' },
   totals: '合计',
   chart: '报表图表，数值见下表',
   allDepartures: '全部班次',

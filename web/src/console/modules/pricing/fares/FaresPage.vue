@@ -6,13 +6,13 @@ import LinkButton from '@/console/ui/LinkButton.vue'
 import TabView from '@/console/ui/TabView.vue'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
-import UiNotice from '@/ui/UiNotice.vue'
 import ConflictNotice from '../../catalog/feed/ConflictNotice.vue'
 import { useWorkingDraft } from '../../catalog/workingDraft'
 import PricingPage from '../PricingPage.vue'
 import { providePricing } from '../context'
 import { useOptions } from '../useOptions'
 import AreaFares from './AreaFares.vue'
+import AssumedFaresNotice from './AssumedFaresNotice.vue'
 import ConditionalFares from './ConditionalFares.vue'
 import DistanceFares from './DistanceFares.vue'
 import LineFares from './LineFares.vue'
@@ -48,7 +48,7 @@ async function open(next: string) {
       <UiButton v-if="draft.editable" @click="isScheduling = true">{{ t('c.pricing.dated.schedule') }}</UiButton>
       <LinkButton v-if="access.may('testPrice')" :to="{ path: '/catalog/fares/tester', query: { service: route.query['service'], class: route.query['class'] } }">{{ t('c.pricing.tester.title') }}</LinkButton>
     </template>
-    <UiNotice v-if="pricing.fareSettings?.assumed" tone="warn">{{ t('c.pricing.fares.assumed') }}</UiNotice>
+    <AssumedFaresNotice v-if="pricing.fareSettings?.assumed" :settings="pricing.fareSettings" />
     <ConflictNotice />
     <PriceChanges />
     <PriceChangeDialog v-if="isScheduling" @close="isScheduling = false" />
