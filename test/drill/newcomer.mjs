@@ -1,4 +1,5 @@
 // What README.md promises to somebody who has just installed it: a watch job that ends with a ticket, in minutes.
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { Client, day, traveller } from './client.mjs'
@@ -32,6 +33,10 @@ export async function drill(check) {
   const paid = await client.pay(token, job.order_id)
   check('paid in the sandbox, it is a ticket', paid.status === 200 && paid.body.status === 'TICKETED' && paid.body.tickets.length === 1, paid.text)
   console.log(`    ${((performance.now() - demo.started) / 1000).toFixed(1)} s from the program's start to the ticket`)
+
+  const mail = join(demo.data, 'demo-mail')
+  await until('an email', () => readdirSync(mail).some((name) => name.endsWith('.eml')))
+  check('the demo says where its emails are', demo.output.includes(mail), demo.output)
 
   check('the demo agency finishes a task and verifies its callback', await hasVerifiedCallback(demo, client, 'first'), demo.output)
 

@@ -85,14 +85,13 @@ int run_demo(demo_arguments const& arguments) {
   selling.data = arguments.data;
   selling.listen = fmt::format("127.0.0.1:{}", arguments.port);
   selling.run = serve_arguments::mode::demo;
-  if (network.name == "coach") {
-    // Guest checkout needs mail. The demo's agency sells only on the rail network.
-    auto const mail = arguments.data / "demo-mail";
-    create_directories(mail);
-    selling.mail = {.server = mail.string(), .from = "Larkline Coaches <tickets@example.org>"};
+  auto const mail = arguments.data / "demo-mail";
+  create_directories(mail);
+  selling.mail = {.server = mail.string(), .from = "tickets@example.org"};
+  fmt::print("Emails are written to {}; open them with a mail program\n", mail.string());
+  if (network.name == "coach") {  // the demo's agency sells only on the rail network
     auto const files = demo_files();
     selling.demo_wording = std::ranges::find(files, kCoachWording, &embedded_file::path)->bytes;
-    fmt::print("Emails are written to {}\n", mail.string());
     return serve(selling);
   }
   [[maybe_unused]] auto const signals = stop_signals{};  // before the agency starts its threads
