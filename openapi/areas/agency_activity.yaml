@@ -354,7 +354,7 @@ operations:
 schemas:
   AgencySchedule:
     type: object
-    required: [schedule_id, name, times, zone, when_late, on, task, next_at, last_at, last_task_id, last_refusal]
+    required: [schedule_id, name, times, zone, when_late, on, task, next_at, last_at, last_task_id, last_refusal, last_missed]
     properties:
       schedule_id: {type: string}
       name: {type: string}
@@ -367,6 +367,7 @@ schemas:
       last_at: {type: [string, "null"], format: date-time}
       last_task_id: {type: [string, "null"]}
       last_refusal: {type: string}
+      last_missed: {type: boolean, description: "The server was down at `last_at`, and nothing was submitted."}
 
   AgencySchedules:
     type: object
@@ -549,7 +550,7 @@ schemas:
       email_status:
         type: string
         enum: [ready, unconfirmed, not_configured]
-        description: Email needs a mail server and a confirmed address.
+        description: "`unconfirmed`: the account has no address. `not_configured`: there is no mail server."
 
   AgencyNoticePreferenceChanges:
     type: object

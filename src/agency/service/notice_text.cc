@@ -123,6 +123,17 @@ notice_text describe_alert(api::agency_cloud& all, bureau::notice const& what) {
           filled(words.title_en, "(deleted user)"), filled(words.text_en, {})};
 }
 
+notice_text describe_missed_schedule(std::string_view subject) {
+  subject.remove_suffix(bureau::kScheduleMissed.size());
+  return {
+      "定时任务未执行",
+      fmt::format("“{}”到点时服务器未在运行，任务没有发布。如仍需要，请手动提交。", subject),
+      "A scheduled task was missed",
+      fmt::format("The server was down when “{}” was due, so nothing was submitted. If you still "
+                  "need the task, submit it yourself.",
+                  subject)};
+}
+
 std::optional<notice_text> describe_disruption(api::agency_cloud& all, bureau::notice const& what) {
   auto const id = api::cloud::number_in(what.subject);
   auto const row = id ? all.tasks.disruptions().find(*id) : std::nullopt;
@@ -136,6 +147,10 @@ std::optional<notice_text> describe_disruption(api::agency_cloud& all, bureau::n
 std::optional<notice_text> describe_notice(api::agency_cloud& all, bureau::notice const& what) {
   if (bureau::is_alert(what.kind)) return describe_alert(all, what);
   if (what.kind == bureau::notice_kind::disruption) return describe_disruption(all, what);
+  if (what.kind == bureau::notice_kind::schedule_refused &&
+      what.subject.ends_with(bureau::kScheduleMissed)) {
+    return describe_missed_schedule(what.subject);
+  }
   if (what.kind == bureau::notice_kind::announcement) {
     auto const id = api::cloud::number_in(what.subject);
     auto const found = id ? all.tasks.announcements().find(*id) : std::nullopt;

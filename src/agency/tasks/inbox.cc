@@ -29,7 +29,7 @@ inbox::inbox(sql::connection& db)
 }
 
 notice_channels inbox::channels_of(account_id user, notice_kind kind) {
-  auto out = notice_channels{};
+  auto out = default_channels(kind);
   auto const cleared = reset_after{preference_};
   if (fill(preference_, user, kind).step()) {
     read_row(preference_, out.on_page, out.by_email);

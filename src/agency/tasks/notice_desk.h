@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "agency/dispatch/ids.h"
@@ -44,6 +45,9 @@ constexpr auto kNoticeKinds = kEnumCount<notice_kind>;
 constexpr bool is_alert(notice_kind kind) {
   return kind >= notice_kind::alert_terminal_offline && kind <= notice_kind::alert_application;
 }
+
+// Follows the schedule's name in the subject of schedule_refused, in place of a refusal's code.
+inline constexpr auto kScheduleMissed = std::string_view{": missed"};
 
 struct notice {
   std::uint64_t id = 0;

@@ -18,10 +18,12 @@ struct notice_channels {
   bool by_email = false;
 };
 
-// Alerts about others' tasks and balances are frequent, so they need a subscription.
+// Alerts about others' tasks and balances are frequent, so they need a subscription. A schedule
+// runs while its owner is away, so its failure is emailed.
 constexpr notice_channels default_channels(notice_kind kind) {
   return {.on_page = !is_alert(kind) || kind == notice_kind::alert_terminal_offline ||
-                     kind == notice_kind::alert_application};
+                     kind == notice_kind::alert_application,
+          .by_email = kind == notice_kind::schedule_refused};
 }
 
 // Whether the kind always reaches the inbox. Email is no substitute: it may never arrive.

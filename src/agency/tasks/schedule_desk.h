@@ -46,6 +46,11 @@ struct schedule_row {
   std::optional<instant> last_at{};  // the time that was due last
   agency::task_id last_task{};       // 0: it was refused, or there was none
   std::string last_refusal{};        // its code
+
+  // Whether the last time passed while the server was down, and was not made up for.
+  bool was_missed() const {
+    return last_at && last_task == agency::task_id{} && last_refusal.empty();
+  }
 };
 
 // Makes a task of a schedule when its time has come: offices, rights and price as they are then.

@@ -99,15 +99,19 @@ void schedule_runner::run(schedule_row const& row, instant now) {
     }
   }
   writer_.write_after(
-      [this, id = s.id, user = s.user, name = s.name, due, next, task, refusal_text] {
+      [this, id = s.id, user = s.user, name = s.name, due, next, task, refusal_text, is_run, now] {
         run_once(writer_.db(),
                  "UPDATE schedules SET next_at = ?, last_at = ?, last_task = ?, last_refusal = ? "
                  "WHERE id = ? AND next_at = ?",  // unless its owner has just changed it
                  next, due, task, refusal_text, id, due);
-        if (!refusal_text.empty()) {
+        if (!is_run) {
+          inbox_.add(user, {.kind = notice_kind::schedule_refused,
+                            .subject = fmt::format("{}{}", name, kScheduleMissed),
+                            .at = now});
+        } else if (!refusal_text.empty()) {
           inbox_.add(user, {.kind = notice_kind::schedule_refused,
                             .subject = fmt::format("{}: {}", name, refusal_text),
-                            .at = due});
+                            .at = now});
         }
       });
 }

@@ -37,7 +37,8 @@ contract::AgencySchedule schedule_json(request_context const& c, bureau::schedul
           .next_at = time_json(c, row.next_at),
           .last_at = time_json(c, row.last_at),
           .last_task_id = id_json(row.last_task),
-          .last_refusal = row.last_refusal};
+          .last_refusal = row.last_refusal,
+          .last_missed = row.was_missed()};
 }
 
 result<bureau::schedule_row> schedule_in(request_context const& c,

@@ -64,6 +64,7 @@ TEST(schedule, makes_up_for_missed_times_as_it_is_told) {
     home.open();
     home.settle();
     EXPECT_EQ(published(home), count);
+    EXPECT_EQ(home->schedules().list(kAlice)[0].was_missed(), count == 0);
     EXPECT_EQ(home->schedules().list(kAlice)[0].next_at, first + std::chrono::hours{3});
   }
 }
@@ -77,6 +78,19 @@ TEST(schedule, tells_when_its_task_was_refused) {
   EXPECT_EQ(published(home), 0U);
   EXPECT_EQ(home->schedules().list(kAlice)[0].last_refusal, "not_allowed");
   EXPECT_EQ(home->notices().list(kAlice, true, {}).rows.at(0).subject, "hourly: not_allowed");
+}
+
+TEST(schedule, tells_its_owner_of_a_single_time_that_was_missed) {
+  auto home = house{};
+  auto const at = home.time.now() + std::chrono::hours{1};
+  ASSERT_TRUE(put(home, {.name = "once", .times = to_rfc3339_utc(at)}));
+  home.close();
+  home.time.set(at + std::chrono::days{2});
+  home.open();
+  home.settle();
+  EXPECT_TRUE(home->schedules().list(kAlice)[0].was_missed());
+  EXPECT_EQ(home->notices().list(kAlice, true, {}).rows.at(0).subject, "once: missed");
+  EXPECT_EQ(home->preferences().due_emails(home.time.now(), 10).at(0).newest.at, home.time.now());
 }
 
 TEST(schedule, must_make_sense) {

@@ -79,9 +79,13 @@ function withNewTicket({ text, data: { tickets: [refunded, exchanged] }, ...body
   return { ...body, text: [first, panel, old].join('\n'), data: { tickets: [refunded, moved, exchanged] } }
 }
 
+// Outdated: a schedule that failed was emailed only on request.
+const withScheduleEmails = (body) => ({ ...body, kinds: body.kinds.map((each) => (each.kind === 'schedule_refused' ? { ...each, email: true } : each)) })
+
 export function correctedBody({ path, user, request, body: asRecorded }, recorded, manifest) {
   const [, verb, pnr] = /^(RT|DETR:CN\/)(\w{6})$/.exec(request?.text) ?? []
   if (pnr in movedTickets) return (verb === 'RT' ? withMovedPassenger : withNewTicket)(asRecorded, movedTickets[pnr])
+  if (path === 'agency/notice-preferences' && asRecorded.kinds) return withScheduleEmails(asRecorded)
   if (asRecorded?.fees_for_voucher) return withLateFees(asRecorded, path)
   if (path === 'settings' && asRecorded.legs_max) return { ...asRecorded, legs_max: 5 } // outdated: a journey may have four changes
   if (manifest.release) return asRecorded // the others concern the first two releases, whose manifests have no name

@@ -10,7 +10,7 @@ export default {
     low_balance: 'Low balance',
     endpoint_disabled: 'Callback address disabled',
     terminal_offline: 'Watched terminal offline',
-    schedule_refused: 'Scheduled task refused',
+    schedule_refused: 'Scheduled task refused or missed',
     task_manual: 'Task needs manual review',
     office_ending: 'Office access ending',
     announcement: 'Announcement',
@@ -39,7 +39,7 @@ export default {
     email: 'Email',
     required: 'Always shown, because a person has to act.',
     ready: 'You get at most one email of each kind every five minutes.',
-    unconfirmed: 'Confirm your email address to get notifications by email.',
+    unconfirmed: 'Add an email address to get notifications by email.',
     not_configured: 'Email is unavailable, because this server has no mail server configured.',
   },
   announcements: {

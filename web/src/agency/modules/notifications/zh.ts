@@ -8,7 +8,7 @@ export default {
     low_balance: '余额不足',
     endpoint_disabled: '回调地址被停用',
     terminal_offline: '关注的终端离线',
-    schedule_refused: '定时任务发布失败',
+    schedule_refused: '定时任务发布失败或未执行',
     task_manual: '任务需要人工处理',
     office_ending: 'Office 授权即将到期',
     announcement: '公告',
@@ -37,7 +37,7 @@ export default {
     email: '邮件',
     required: '需要人工处理，站内信不可关闭。',
     ready: '同类通知每 5 分钟最多发送一封邮件。',
-    unconfirmed: '验证邮箱后才能通过邮件接收通知。',
+    unconfirmed: '添加邮箱后才能通过邮件接收通知。',
     not_configured: '本服务器未配置邮件服务，暂时无法发送邮件通知。',
   },
   announcements: {

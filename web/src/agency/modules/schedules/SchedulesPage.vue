@@ -91,6 +91,7 @@ const refusalText = (code: string): string => (te(`a.schedules.refusals.${code}`
           {{ row.last_at ? dateTime(row.last_at) : '–' }}
           <RouterLink v-if="row.last_task_id" :to="`/tasks/${row.last_task_id}`" class="link block w-fit">{{ row.last_task_id }}</RouterLink>
           <span v-else-if="row.last_refusal" class="block text-sm text-danger">{{ refusalText(row.last_refusal) }}</span>
+          <span v-else-if="row.last_missed" class="block text-sm text-danger">{{ t('a.schedules.missed') }}</span>
         </template>
         <template #actions="{ row }"><ActionMenu compact :label="t('a.schedules.actionsOf', { name: row.name })" :actions="actionsOf(row)" /></template>
       </DataTable>

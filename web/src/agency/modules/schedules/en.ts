@@ -10,10 +10,11 @@ export default {
   name: 'Name',
   when: 'When',
   next: 'Next run',
-  last: 'Last run',
+  last: 'Last due',
   paused: 'Paused',
   finished: 'Finished',
   refused: 'Not submitted',
+  missed: 'Missed: the server was down',
   refusals: {
     pnr_not_yours: 'The PNR belongs to another user',
     fare_in_review: 'The PNR’s fare is in review',
