@@ -337,6 +337,7 @@ routine:
   listDriverDepartures: {en: "{list/listed} their own departures", zh: "查看自己的班次"}
   scanOnBoard: {en: "{scan/scanned} a ticket on board {path.0:departure}", zh: "在 {path.0:departure} 扫码检票"}
   quoteOnBoardSale: {en: "{quote/quoted} a sale on board {path.0:departure}", zh: "在 {path.0:departure} 车上询价"}
+  listUnreachableBookings: {en: "{view/viewed} the bookings that cannot be reached, with phone numbers", zh: "查看收不到通知的订单及其电话"}
   previewDepartureMessage: {en: "{preview/previewed} a message to the passengers of {path.0:departure}", zh: "预览发给 {path.0:departure} 乘客的通知"}
   getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}
   getOrderTimeline: {en: "{view/viewed} the timeline of booking {booking}", zh: "查看预订 {booking} 的动态"}

@@ -330,6 +330,7 @@ operations:
     route: POST /api/v1/me/email
     summary: Send a verification email to my current or a new address
     description: Without a body, verifies the current address. A new address needs the password, and takes effect once it is verified.
+      Without a mail server it is refused as `email_unavailable`.
     access: person
     permission: {zh: 验证或更换邮箱, en: Confirm or change own email address, roles: [customer]}
     priority: hold
@@ -337,7 +338,7 @@ operations:
     body: {required: false, schema: EmailWish}
     responses:
       202: {description: The email is queued., schema: Receipt}
-    errors: [BadRequest, Unauthenticated, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, Unauthenticated, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   drawFactorSecret:
     route: GET /api/v1/me/second-factor/secret
@@ -534,17 +535,19 @@ schemas:
 
   Me:
     type: object
-    required: [account_id, username, email, email_confirmed, language, second_factor, created_at]
+    required: [account_id, username, email, email_confirmed, reached_by, watch_reached_by, language, second_factor, created_at]
     properties:
       account_id: {type: string, description: 16 hex digits.}
       username: {type: string, description: Username.}
       email: {type: string, description: The account's email address.}
       email_confirmed: {type: boolean, description: The address has been verified.}
+      reached_by: {type: string, enum: [email, text, shop], description: "How news of my bookings reaches me now, beside push channels. With `shop`, nothing is sent."}
+      watch_reached_by: {type: string, enum: [email, text, shop], description: The same for news of a watch job that has booked nothing.}
       language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account.}
       second_factor: {type: boolean, description: Signing in asks for a code.}
       common_password: {type: boolean, description: "The password is easy to guess. It keeps working, but staff should change it."}
       created_at: {type: string, format: date-time, description: When it was opened.}
-      sign_in_phone: {type: string, description: "The number that signs in by code, in E.164 form. It gets the messages unless an email address is verified."}
+      sign_in_phone: {type: string, description: "The number that signs in by code, in E.164 form."}
 
   MeChange:
     type: object

@@ -281,6 +281,23 @@ operations:
       200: {description: The guest has this address., schema: CorrectedEmail}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
+  listUnreachableBookings:
+    route: POST /api/v1/admin/unreachable-bookings
+    summary: List the bookings on some departures that get no email or text
+    description: Call it when you cancel, shorten, delay or retime departures, before or afterwards, and tell these passengers yourself. It
+      covers each booking that has a valid ticket, or lost one because the departure was cancelled or shortened. The access is written to the
+      audit log.
+    permission: {zh: 查看收不到通知的订单及其电话, en: "See the bookings that cannot be reached, with phone numbers", roles: [dispatcher, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    askedAgain: same
+    bodyLimit: 262144
+    body: DepartureList
+    responses:
+      200: {description: In the order of the departures., schema: UnreachableBookings}
+    errors: [BadRequest, Unauthenticated, Forbidden, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
   previewDepartureMessage:
     route: POST /api/v1/admin/departures/{id}/message-previews
     summary: Preview a message to the passengers of a departure
@@ -360,16 +377,35 @@ schemas:
             bookings: {type: integer}
             subject: {type: string}
             paragraphs: {type: array, items: {type: string}}
-      unreachable:
-        type: array
-        items:
-          type: object
-          required: [order_id, reference, passengers, reason]
-          properties:
-            order_id: {type: string}
-            reference: {$ref: OrderReference}
-            passengers: {type: integer}
-            reason: {type: string, enum: [no_email, unconfirmed_email]}
+      unreachable: {type: array, items: {$ref: UnreachableBooking}}
+
+  DepartureList:
+    type: object
+    additionalProperties: false
+    required: [departure_ids]
+    properties:
+      departure_ids: {type: array, minItems: 1, maxItems: 10000, items: {type: string, maxLength: 32}}
+
+  UnreachableBooking:
+    type: object
+    required: [order_id, reference, departure_id, passengers, reason]
+    properties:
+      order_id: {type: string}
+      reference: {$ref: OrderReference}
+      departure_id: {type: string}
+      passengers: {type: integer}
+      phone: {type: string, description: "The buyer's number in E.164 form, if one is known."}
+      reason:
+        type: string
+        enum: [no_email, no_mail_server, no_sms, too_long]
+        description: "`no_sms`: no SMS provider takes the number. `too_long`: a message from staff does not fit in a text."
+
+  UnreachableBookings:
+    type: object
+    required: [bookings, truncated]
+    properties:
+      bookings: {type: array, items: {$ref: UnreachableBooking}}
+      truncated: {type: boolean, description: "There may be more. A request lists at most 500 bookings, and examines at most 20,000."}
 
   SentDepartureMessage:
     type: object

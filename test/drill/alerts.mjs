@@ -71,8 +71,6 @@ export async function drill(check) {
     await call('GET', 'me')
     run('staff', 'appoint', 'chief', '--data', server.data)
     await admin('PUT', 'connections/mail', { values: { server: smtp.url, from: 'tickets@example.org', user: smtp.user, password: smtp.password, trusted_certificates: smtp.certificate } })
-    await call('POST', 'me/email')
-    await call('POST', 'email-confirmations', { token: /#(\S+)/.exec((await smtp.emailTo(address)).text)[1] })
     const place = join(folder, 'backups')
     await admin('PUT', 'connections/backups', { values: { folder: place } })
     const scene = { check, admin, health, server }

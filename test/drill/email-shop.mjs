@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { day } from './client.mjs'
 import { Inbox } from './guest-mail.mjs'
+import { saveFiles } from './imported.mjs'
 import { Operator } from './operator.mjs'
 import { RealtimeFeed } from './realtime-feed.mjs'
 
@@ -85,8 +86,13 @@ export class EmailShop extends Operator {
     return shop
   }
 
+  // The folder of a timetable with these trains.
+  feedOf(runs) {
+    return saveFiles(this.folder, network(runs))
+  }
+
   publish(runs) {
-    const { code, said } = this.import('native', network(runs))
+    const { code, said } = this.import('native', this.feedOf(runs))
     if (code !== 0) throw new Error(said)
   }
 

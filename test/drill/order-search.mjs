@@ -129,7 +129,7 @@ async function checkResend(check, { must, anna, boss, paid, cash, unpaid }, mail
   check('a confirmation is resent once for each key, five times a day', outcomes.join() === '204,204,204,204,204,204,too_many_resends,204', outcomes.join())
   const attached = pdfText(mimePart(await emailToAnna(mail, `${paid.reference} 的当前行程`), 'application/pdf'))
   check('with the valid tickets attached', attached.includes(maria.name) && !attached.includes(traveller(1).name), attached)
-  check('not without tickets, a confirmed address or a new key', [await resend(unpaid), await resend(cash), await resend(cash, 'a')].join() === 'no_valid_tickets,no_email_address,idempotency_key_reused')
+  check('also to an unverified address, but not without tickets or a new key', [await resend(unpaid), await resend(cash), await resend(cash, 'a')].join() === 'no_valid_tickets,204,idempotency_key_reused')
 }
 
 async function checkTimelines(check, { must, boss, departures, paid, changed, change, cash }) {

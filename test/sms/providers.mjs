@@ -12,7 +12,7 @@ const require = createRequire(import.meta.url)
 // The secrets and the signature have characters that URL encoders treat differently.
 const aliyun = { access_key_id: 'LTAI-drill', access_key_secret: 'aliyun+secret/1', sign_name: "山间 *铁路~(1)!'", code_template: 'SMS_1', booking_template: 'SMS_2', journey_template: 'SMS_3' }
 const twilio = { account_sid: `AC${'a1'.repeat(16)}`, auth_token: 'twilio-token-1', from: '+15005550006' }
-const variablesOf = { SMS_1: 'code', SMS_2: 'link,news,reference', SMS_3: 'journey,link,news,reference' }
+const variablesOf = { SMS_1: 'code', SMS_2: 'link,news,reference', SMS_3: 'journey,link,news,reference', SMS_W: 'journey,news' }
 
 export const smsSecrets = [aliyun.access_key_secret, twilio.auth_token]
 

@@ -90,7 +90,7 @@ export const sampleLetter = (number: number, changes: Partial<Letter> = {}): Let
 })
 
 export const sampleMe = (changes: Partial<Me> = {}): Me => ({
-  account_id: '00000000000000a1', username: 'wei', email: 'wei@example.org', email_confirmed: true, language: 'en', second_factor: false,
+  account_id: '00000000000000a1', username: 'wei', email: 'wei@example.org', email_confirmed: true, reached_by: 'email', watch_reached_by: 'email', language: 'en', second_factor: false,
   created_at: '2026-12-01T08:00:00+08:00', ...changes,
 })
 

@@ -18,8 +18,8 @@
 #include "agency/service/numbers.h"
 #include "agency/tasks/disruption_store.h"
 #include "agency/tasks/notice_preferences.h"
-#include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_directory.h"
+#include "identity/accounts/reach.h"
 #include "notify/outbox/letter.h"
 #include "platform/base/await_result.h"
 #include "platform/base/failure.h"
@@ -56,8 +56,9 @@ std::string other_disruptions(api::agency_cloud& all,
 std::optional<outbound::letter> email_for(api::agency_cloud& all,
                                           bureau::pending_email const& due,
                                           instant now) {
-  auto const profile = all.with.people.accounts().profile_of(due.user);
-  if (!profile || !profile->is_email_confirmed || now - due.newest.at > kEmailStaleAfter ||
+  auto const user =
+      reach_of(all.with.people, all.with.mail, due.user, outbound::message_subject::work);
+  if (!user.gets_messages() || now - due.newest.at > kEmailStaleAfter ||
       all.with.people.customers().is_disabled(due.user)) {
     return std::nullopt;
   }
@@ -65,14 +66,14 @@ std::optional<outbound::letter> email_for(api::agency_cloud& all,
   if (!words) {
     return std::nullopt;
   }
-  auto const is_chinese = profile->speaks == outbound::language::zh;
+  auto const is_chinese = user.speaks == outbound::language::zh;
   auto const page = page_of_email(due, *words);
   auto const& title = is_chinese ? words->title_zh : words->title_en;
   auto details = is_chinese ? words->text_zh : words->text_en;
   if (details.size() > outbound::kLetterFactBytesMax) details = title;  // the link has the rest
   details +=
       other_disruptions(all, due, is_chinese, outbound::kLetterFactBytesMax - details.size());
-  auto out = outbound::letter{.to = profile->email,
+  auto out = outbound::letter{.to = user.address,
                               .in = is_chinese ? language::zh : language::en,
                               .kind = outbound::letter_kind::agency_notice,
                               .facts = {{"title", title},

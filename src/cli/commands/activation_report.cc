@@ -226,6 +226,11 @@ std::string outcome_text(boost::json::object const& outcome) {
   auto const accepted = risk_lines(outcome, true);
   auto text = (accepted.empty() ? "" : "Accepted changes\n" + accepted) +
               unsellable_text(outcome.at("unsellable")) + impact_text(outcome.at("impact"));
+  if (auto const* const lines = outcome.if_contains("unreachable")) {
+    for (auto const& line : lines->as_array()) {
+      text += fmt::format("{}\n", std::string_view{line.as_string()});
+    }
+  }
   if (auto const parts = joined_texts(outcome.at("overridden")); !parts.empty()) {
     text += fmt::format("The server's flags and files take precedence for: {}\n", parts);
   }

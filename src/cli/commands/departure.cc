@@ -72,9 +72,11 @@ class day_subcommand {
         ->required();
     command_.callback([&run, given = given_, name, done] {
       run = [given, name, done] {
-        ask(given->data, fmt::format("{}-departure {} {}", name, given->departure,
-                                     boost::json::serialize(given->body)));
+        auto const answer =
+            ask(given->data, fmt::format("{}-departure {} {}", name, given->departure,
+                                         boost::json::serialize(given->body)));
         fmt::print("{}\n", done);
+        print_items(answer);
         return kDone;
       };
     });
@@ -144,8 +146,9 @@ int change_departure(departure_arguments const& a) {
   }
   if (!a.at.empty()) line += " at=" + a.at;
   if (a.keeps_tickets) line += " keep-tickets";
-  ask(a.data, line);
+  auto const answer = ask(a.data, line);
   fmt::print("done; passengers are being reseated, moved or refunded\n");
+  print_items(answer);
   return kDone;
 }
 

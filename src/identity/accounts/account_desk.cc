@@ -313,9 +313,7 @@ void account_desk::tell(result<outcome> done, std::move_only_function<void(resul
 }
 
 void account_desk::welcome(account_id account) {
-  if (box_ != nullptr && box_->sends_email()) {
-    ask_confirmation(account, "", [](result<letter_receipt> const&) {});
-  }
+  ask_confirmation(account, "", [](result<letter_receipt> const&) {});
 }
 
 void account_desk::ask_confirmation(account_id account,
@@ -328,6 +326,10 @@ void account_desk::ask_confirmation(account_id account,
       return;
     }
     email = *std::move(normal);
+  }
+  if (box_ == nullptr || !box_->sends_email()) {
+    answer(refuse(refusal_code::email_unavailable));
+    return;
   }
   if (!readers_.admit(customer_id_text(account), with_.time.now())) {
     answer(refuse(refusal_code::too_many_attempts));
@@ -350,8 +352,12 @@ void account_desk::ask_confirmation(account_id account,
             proof_letter(outbound::letter_kind::confirm_email, known->speaks, *to, said)};
       },
       [this, receipt, answer = std::move(answer)](result<letters> written) mutable {
-        answer(written ? result<letter_receipt>{receipt} : std::unexpected{written.error()});
-        post(std::move(written).value_or(letters{}));
+        if (!written) return answer(std::unexpected{written.error()});
+        box_->post(std::move(written->front()),
+                   [receipt, then = std::move(answer)](result<void> const& queued) mutable {
+                     then(queued ? result<letter_receipt>{receipt}
+                                 : std::unexpected{queued.error()});
+                   });
       });
 }
 

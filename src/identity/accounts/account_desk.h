@@ -31,9 +31,8 @@ struct account_profile {
   instant created_at{};
   std::string phone = {};  // a guest's, or the one that signs in; empty if there is neither
 
-  // Where messages about bookings go.
-  std::string const& address() const { return is_email_confirmed || phone.empty() ? email : phone; }
-  bool has_usable_address() const { return is_email_confirmed || !phone.empty(); }
+  // The address that a guest's links are bound to. reach_of() says where messages go.
+  std::string const& address() const { return email.empty() ? phone : email; }
 };
 
 // All calls from any thread; callbacks as those of identity.
@@ -86,7 +85,7 @@ class account_desk {
   void welcome(account_id);
   // A letter to the address, which becomes the account's once confirmed; empty: the one it has.
   // Whoever calls has asked for the password if it is a new one. Refusals: invalid_field,
-  // too_many_attempts, overloaded.
+  // email_unavailable, too_many_attempts, overloaded.
   void ask_confirmation(account_id,
                         std::string email,
                         std::move_only_function<void(result<letter_receipt>)>);

@@ -26,6 +26,8 @@ inline constexpr auto kAccount = std::to_array<refusal_row>({
     {"unknown_sign_in", 404, "该登录请求不存在或已过期",
      "This sign-in request is invalid or has expired. Please start again"},
     {"email_not_verified", 409, "请先验证邮箱", "Please verify your email address first"},
+    {"email_unavailable", 409, "本站目前无法发送邮件，因此暂不能验证或更换邮箱",
+     "We cannot send email at the moment, so an address cannot be verified or changed"},
     {"identity_provider_failed", 502, "单点登录失败。请重试、改用密码登录或联系管理员",
      "Single sign-on failed. Try again, sign in with a password, or contact the administrator"},
     {"unknown_role", 404, "角色不存在", "Role not found"},
@@ -46,6 +48,7 @@ inline constexpr auto session_reused = refusal_id{kAccount, "session_reused"};
 inline constexpr auto unknown_session = refusal_id{kAccount, "unknown_session"};
 inline constexpr auto unknown_sign_in = refusal_id{kAccount, "unknown_sign_in"};
 inline constexpr auto email_not_verified = refusal_id{kAccount, "email_not_verified"};
+inline constexpr auto email_unavailable = refusal_id{kAccount, "email_unavailable"};
 inline constexpr auto identity_provider_failed = refusal_id{kAccount, "identity_provider_failed"};
 inline constexpr auto unknown_role = refusal_id{kAccount, "unknown_role"};
 inline constexpr auto unknown_client = refusal_id{kAccount, "unknown_client"};

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "notify/outbox/email_content.h"
 #include "platform/base/instant.h"
@@ -72,6 +73,20 @@ constexpr bool is_disruption(letter_kind kind) {
          kind == letter_kind::train_cancelled;
 }
 
+// What a message is about, as far as that limits the channels that can carry it.
+enum class message_subject : std::uint8_t {
+  booking,
+  watch_search,  // a watch job that has booked nothing
+  work,          // alerts and notices for staff and agents, which are never texted
+};
+
+constexpr message_subject subject_of(letter_kind kind) {
+  return kind == letter_kind::seats_seen || kind == letter_kind::watch_stopped ||
+                 kind == letter_kind::watch_disrupted
+             ? message_subject::watch_search
+             : message_subject::booking;
+}
+
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";
 // The optional fact with the name of the transport mode, which chooses the wording.
@@ -111,6 +126,8 @@ class letter_box {
   virtual ~letter_box() = default;
   // Whether there is a mail server now. One can be added or removed while the server runs.
   virtual bool sends_email() const { return true; }
+  // Whether such a message goes to this phone number now.
+  virtual bool sends_text(std::string_view /*number*/, message_subject) const { return false; }
   // The callback runs once the letter cannot get lost any more; it is sent later, and again until
   // somebody took it. Refusals: overloaded, storage_full, stopping.
   virtual void post(letter, std::move_only_function<void(result<void>)>) = 0;

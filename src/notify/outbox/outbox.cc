@@ -430,10 +430,16 @@ std::shared_ptr<sms_service const> outbox::sms_provider() const {
   return impl_->texts.service.get();
 }
 
-bool outbox::reaches(std::string_view address) const {
-  if (!is_phone_number(address)) return sends_email() && mail_address_in(address);
+bool outbox::sends_text(std::string_view number, message_subject about) const {
   auto const provider = sms_provider();
-  return provider && provider->accepts(address);
+  return provider && provider->accepts(number) &&
+         (about == message_subject::booking ||
+          (about == message_subject::watch_search && provider->takes_watch_news(number)));
+}
+
+bool outbox::reaches(std::string_view address) const {
+  return is_phone_number(address) ? sends_text(address, message_subject::booking)
+                                  : sends_email() && mail_address_in(address);
 }
 
 void outbox::use_assets(email_assets assets) {

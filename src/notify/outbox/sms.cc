@@ -19,6 +19,19 @@ std::string booking_link_in(email_content const& content) {
   return button == content.blocks.end() ? "" : button->detail;
 }
 
+sms watch_sms(letter const& about, std::string_view sender) {
+  auto const say = translator{about.in};
+  auto const news = about.kind == letter_kind::seats_seen      ? say("push.title.seats_seen")
+                    : about.kind == letter_kind::watch_stopped ? say("push.title.over")
+                                                               : say("push.title.trouble");
+  return {.to = about.to,
+          .kind = sms_kind::watch,
+          .parameters = {{"news", news}, {"journey", about.facts.at(kJourneyFact)}},
+          .text = say("sms.booking", {{"sender", std::string{sender}},
+                                      {"news", text_of(about, sender).subject},
+                                      {"link", about.facts.at("link")}})};
+}
+
 }  // namespace
 
 bool is_phone_number(std::string_view address) {
@@ -43,6 +56,7 @@ std::string with_phones_masked(std::string text) {
 }
 
 sms sms_of(letter const& about, std::string_view sender) {
+  if (subject_of(about.kind) == message_subject::watch_search) return watch_sms(about, sender);
   auto const say = translator{about.in};
   if (about.kind == letter_kind::sms_code) {
     return {.to = about.to,

@@ -29,6 +29,7 @@ enum class sms_kind : std::uint8_t {
   code,     // code
   booking,  // news, reference
   journey,  // news, reference, journey
+  watch,    // news, journey
 };
 
 struct sms {
@@ -38,7 +39,8 @@ struct sms {
   std::string text;  // the whole message in the reader's language, with the link to the booking
 };
 
-// The letter is a code, or has a reference. Throws std::out_of_range otherwise.
+// The letter is a code, is about a watch job's search, or has a reference. Throws std::out_of_range
+// otherwise.
 sms sms_of(letter const&, std::string_view sender);
 
 // The provider in use, and the operator's limits. Any thread.
@@ -48,6 +50,8 @@ struct sms_service {
   std::size_t news_characters_max = 0;  // of free text that arrives whole
   std::function<bool(std::string_view number)> accepts = {};
   std::int64_t codes_per_day = 0;
+  // False without a template for sms_kind::watch, at a provider that needs one.
+  std::function<bool(std::string_view number)> takes_watch_news = [](auto) { return true; };
 };
 
 }  // namespace chepiao::outbound

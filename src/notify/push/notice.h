@@ -36,8 +36,8 @@ struct notice {
   // Texts, each may be missing: job, journey, people, order, until (when it has to be paid),
   // account, host (where that is done), why, number (how many seats are there; or the one to
   // compare when signing in). Of trip_changed also those of the letters about changes, and one of
-  // retimed, late, new_platform, missed, not_running, running_again, moved and cancelled with the
-  // journey.
+  // retimed, late, new_platform, missed, not_running, running_again, moved, cancelled and
+  // from_waitlist with the journey.
   std::map<std::string, std::string> facts = {};
   // A PNG, e.g. a QR code to sign in; channels that cannot show it send the words alone.
   std::vector<std::byte> picture = {};

@@ -88,7 +88,7 @@ std::string aliyun_template_parameters(outbound::sms const& message) {
   for (auto const& [name, value] : message.parameters) {
     out[name] = shortened_utf16(value, kAliyunVariableMax);
   }
-  if (message.kind != outbound::sms_kind::code) out["link"] = message.parameters.at("reference");
+  if (message.parameters.contains("reference")) out["link"] = message.parameters.at("reference");
   return boost::json::serialize(out);
 }
 
@@ -96,6 +96,9 @@ std::string aliyun_template_parameters(outbound::sms const& message) {
 
 // https://help.aliyun.com/zh/sms/developer-reference/api-dysmsapi-2017-05-25-sendsms
 outbound::sms_service aliyun_sms(aliyun_sms_settings settings, sms_dependencies const& deps) {
+  auto takes_watch_news = [has = settings.templates.contains(outbound::sms_kind::watch)](auto) {
+    return has;
+  };
   auto call = [with = std::move(settings), deps](outbound::sms const& message) {
     // Digits only, with a country code only outside mainland China.
     auto const number = message.to.substr(message.to.starts_with("+86") ? 3 : 1);
@@ -115,7 +118,8 @@ outbound::sms_service aliyun_sms(aliyun_sms_settings settings, sms_dependencies 
       {"isv.MOBILE_NUMBER_ILLEGAL", "isv.BLACK_KEY_CONTROL_LIMIT", "isv.PARAM_LENGTH_LIMIT",
        "isv.PARAM_NOT_SUPPORT_URL", "isv.INVALID_JSON_PARAM"});
   return {.send = sms_sender({std::move(replies), "BizId", std::move(call)}, deps),
-          .news_characters_max = kAliyunVariableMax};
+          .news_characters_max = kAliyunVariableMax,
+          .takes_watch_news = takes_watch_news};
 }
 
 // https://www.twilio.com/docs/messaging/api/message-resource#create-a-message-resource

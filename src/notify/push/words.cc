@@ -64,7 +64,7 @@ constexpr auto kWordings = std::to_array<phrases>({
     {"push.title.test", "push.works\n"},
     {"push.title.trip_changed",
      "push.retimed|push.late|push.new_platform|push.not_running|push.running_again|push.missed|"
-     "push.leaves_early|push.moved|push.cancelled|push.upgraded\n"
+     "push.leaves_early|push.moved|push.cancelled|push.upgraded|push.from_waitlist\n"
      "push.booked\n"
      "push.feeder_delay|push.delay|push.early\n"
      "push.expected\n"
@@ -126,8 +126,9 @@ words words_of(notice const& about, outbound::language in, bool with_picture) {
   if (with_picture) {
     facts[kPicture] = say("push.picture");
   }
-  auto const title =
-      facts.contains("surcharge") ? std::string_view{"push.title.surcharge"} : said.title;
+  auto const title = facts.contains("surcharge")       ? "push.title.surcharge"
+                     : facts.contains("from_waitlist") ? "push.title.from_waitlist"
+                                                       : said.title;
   return {.title = shortened(say(title), kTitleShownMax), .text = lines_of(said.lines, say, facts)};
 }
 

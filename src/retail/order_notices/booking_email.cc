@@ -89,8 +89,10 @@ namespace chepiao {
 
 outbound::letter booking_email(booking_update const& update,
                                timetable const& schedule,
-                               buyer_lookup const& buyers,
+                               buyer_lookup const& lookup,
                                recipient const& to) {
+  auto buyers = lookup;
+  if (to.is_unverified) buyers.voucher_code = nullptr;
   auto const& order = update.order(update.news.front().order);
   auto const booking = update.first_order().order;
   auto const link = buyers.link(update.readers_booking(), to.address);

@@ -87,7 +87,8 @@ void add_credit(draft& d) {
   }
   for (auto const& news : d.update.news) {
     if (news.credit != voucher_id{} && news.amount > minor_units{}) {
-      d.add(d.say("email.card.credit", {{"amount", d.money(news.amount)}}));
+      d.add(d.say(d.buyers.voucher_code ? "email.card.credit" : "email.card.credit_without_code",
+                  {{"amount", d.money(news.amount)}}));
       add_voucher_code(d, news.credit);
     }
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "identity/accounts/account_desk.h"
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/imported_records.h"
 #include "platform/base/bytes.h"
@@ -40,10 +41,13 @@ booking_link link_to_booking(identity const& accounts,
     return {.address = guests.site() + "/orders/" + to_text(first.order)};
   }
   auto const end = last_arrival_of_all(booking.orders);
+  // A guest with both is texted while there is no mail server.
+  auto const guest = accounts.accounts().profile_of(first.account);
+  auto const& bound_to = guest && guest->phone == address ? guest->address() : address;
   return {
       .address = guests.link_for(
           {.account = first.account, .order = first.order, .expires_at = end + kGuestLinkLifetime},
-          address),
+          bound_to),
       .has_token = true};
 }
 

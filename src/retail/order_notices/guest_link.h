@@ -27,7 +27,7 @@ struct booking_link {
 struct buyer_lookup {
   std::function<std::string(passenger_id, order_id booking)> name;  // empty if it is unknown
   std::function<booking_link(booking_view const&, std::string const& recipient)> link;
-  // Null for emails that are sent on request, which may go to any address.
+  // Null for emails that are sent on request or to an unverified address.
   std::function<std::string(voucher_id)> voucher_code{};
   // The name of the reseller that sold to this buyer, or empty. May be null.
   std::function<std::string(account_id)> reseller{};

@@ -44,6 +44,8 @@ char const* headline_of(letter_kind about) {
       return "moved";
     case letter_kind::train_cancelled:
       return "cancelled";
+    case letter_kind::seats_found:
+      return "from_waitlist";
     default:
       return nullptr;
   }

@@ -12,6 +12,8 @@ inline constexpr auto kWatch = std::to_array<refusal_row>({
      "The timetable has changed, and no departure matches this job any more"},
     {"watched_trains_cancelled", 409, "符合任务条件的班次都已停运",
      "Every departure that matches this job is cancelled"},
+    {"watched_trains_left", 409, "符合任务条件的班次都已发车",
+     "Every departure that matches this job has left"},
     {"watched_trains_not_running", 409, "符合任务条件的班次目前都报告停运",
      "Every departure that matches this job is reported as not running"},
     {"watched_trains_late", 409, "按预计时刻，已没有班次符合任务的时间要求",
@@ -23,6 +25,7 @@ inline constexpr auto kWatch = std::to_array<refusal_row>({
 inline constexpr auto watched_station_unknown = refusal_id{kWatch, "watched_station_unknown"};
 inline constexpr auto watched_trains_removed = refusal_id{kWatch, "watched_trains_removed"};
 inline constexpr auto watched_trains_cancelled = refusal_id{kWatch, "watched_trains_cancelled"};
+inline constexpr auto watched_trains_left = refusal_id{kWatch, "watched_trains_left"};
 inline constexpr auto watched_trains_not_running = refusal_id{kWatch, "watched_trains_not_running"};
 inline constexpr auto watched_trains_late = refusal_id{kWatch, "watched_trains_late"};
 inline constexpr auto watched_passengers_ticketed =

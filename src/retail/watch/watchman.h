@@ -165,6 +165,8 @@ class watchman final : public durable_listener {
   void find_options(place_in_line, live_job&);
   bool waits_for_its_group(watch_job const&) const;
   void look_after_all_of(place_in_line, live_job const&);  // its group
+  // False if the owner cannot be notified now. The job then rests, and is looked at again.
+  bool announce_end(place_in_line, live_job&, refusal_id why);
   void stop_failed(place_in_line, live_job&);
   void remember_when_due(place_in_line, live_job&);
 

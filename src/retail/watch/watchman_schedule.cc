@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "retail/watch/kept_turns.h"
+#include "retail/watch/refusals.h"
 #include "retail/watch/trip_search.h"
 #include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_party.h"
@@ -131,7 +132,9 @@ bool watchman::has_trains(place_in_line place, live_job& job) {
     return !each.has_left(catalog_->schedule(), with_.sales.seats(), now);
   };
   if (std::ranges::none_of(job.options, leaves)) {
-    end(place, {.at = now, .what = watch_news::step::over});
+    if (announce_end(place, job, refusal_code::watched_trains_left)) {
+      end(place, {.at = now, .what = watch_news::step::over});
+    }
     return false;
   }
   return true;
@@ -196,18 +199,22 @@ void watchman::look_after_all_of(place_in_line place, live_job const& job) {
 }
 
 // The message is stored first: a crash in between repeats it, where the other order would lose it.
-void watchman::stop_failed(place_in_line place, live_job& job) {
-  auto const now = with_.time.now();
-  if (with_.notify_failure &&
-      !with_.notify_failure(catalog_->schedule(),
-                            {job.what.account, job.what.wish, *job.failure})) {
-    job.rests_until = now + kShortRest;
-    remember_when_due(place, job);
-    return;
+bool watchman::announce_end(place_in_line place, live_job& job, refusal_id why) {
+  if (!with_.notify_failure ||
+      with_.notify_failure(catalog_->schedule(), {job.what.account, job.what.wish, why})) {
+    return true;
   }
-  end(place, {.at = now,
-              .what = watch_news::step::stopped,
-              .why = std::string{row_of(*job.failure).wire_code}});
+  job.rests_until = with_.time.now() + kShortRest;
+  remember_when_due(place, job);
+  return false;
+}
+
+void watchman::stop_failed(place_in_line place, live_job& job) {
+  if (announce_end(place, job, *job.failure)) {
+    end(place, {.at = with_.time.now(),
+                .what = watch_news::step::stopped,
+                .why = std::string{row_of(*job.failure).wire_code}});
+  }
 }
 
 void watchman::remember_when_due(place_in_line place, live_job& job) {

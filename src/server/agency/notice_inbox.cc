@@ -15,7 +15,8 @@
 #include "agency/tasks/disruption_store.h"
 #include "agency/tasks/notice_preferences.h"
 #include "contract/agency_activity.h"
-#include "identity/accounts/account_desk.h"
+#include "identity/accounts/reach.h"
+#include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
 #include "platform/base/enum_table.h"
 #include "platform/text/json_fields.h"
@@ -97,8 +98,8 @@ std::string_view email_status(request_context const& c) {
   if (c.mail == nullptr) {
     return "not_configured";
   }
-  auto const profile = c.accounts.accounts().profile_of(c.caller);
-  return profile && profile->is_email_confirmed ? "ready" : "unconfirmed";
+  auto const user = reach_of(c.accounts, c.mail, c.caller, outbound::message_subject::work);
+  return user.gets_messages() ? "ready" : "unconfirmed";
 }
 
 result<contract::AgencyNoticePreferences> get_notice_preferences(request_context const& c) {

@@ -44,6 +44,7 @@ std::vector<section> make_sections() {
             {"code_template", type::text},
             {"booking_template", type::text},
             {"journey_template", type::text},
+            {"watch_template", type::text},
             {"account_sid", type::text},
             {"auth_token", type::text, kSecret},
             {"from", type::text},

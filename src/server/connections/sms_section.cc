@@ -37,15 +37,19 @@ outbound::sms_service read_sms_provider(field_values const& values,
                                 deps);
   }
   if (provider != "aliyun") throw std::invalid_argument{"provider must be aliyun or twilio"};
-  return channels::aliyun_sms(
-      {.account = {.url = url("https://dysmsapi.aliyuncs.com"),
-                   .access_key_id = required("access_key_id"),
-                   .access_key_secret = required("access_key_secret")},
-       .sign_name = required("sign_name"),
-       .templates = {{outbound::sms_kind::code, required("code_template")},
-                     {outbound::sms_kind::booking, required("booking_template")},
-                     {outbound::sms_kind::journey, required("journey_template")}}},
-      deps);
+  auto templates = std::map<outbound::sms_kind, std::string>{
+      {outbound::sms_kind::code, required("code_template")},
+      {outbound::sms_kind::booking, required("booking_template")},
+      {outbound::sms_kind::journey, required("journey_template")}};
+  if (values.contains("watch_template")) {
+    templates[outbound::sms_kind::watch] = value_of(values, "watch_template");
+  }
+  return channels::aliyun_sms({.account = {.url = url("https://dysmsapi.aliyuncs.com"),
+                                           .access_key_id = required("access_key_id"),
+                                           .access_key_secret = required("access_key_secret")},
+                               .sign_name = required("sign_name"),
+                               .templates = std::move(templates)},
+                              deps);
 }
 
 std::set<std::string> read_sms_countries(std::string text) {

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "identity/accounts/access_change.h"
-#include "retail/order_notices/recipient.h"
 
 // The operator console's endpoints. Each function binds one area's handlers to their operations.
 
@@ -24,7 +23,6 @@ class promo_guesses;
 namespace chepiao::api::console {
 
 using membership_lookup = decltype(give_role::membership_of);
-using recipient_lookup = std::function<std::vector<recipient>(account_id, outbound::letter_kind)>;
 
 void add_access_endpoints(endpoint_table&, membership_lookup const&);
 void add_any_order_endpoints(endpoint_table&);
@@ -68,10 +66,11 @@ void add_feature_endpoints(endpoint_table&, std::function<std::string()> const& 
 void add_order_correction_endpoints(endpoint_table&);
 void add_order_export_endpoints(endpoint_table&);
 void add_order_search_endpoints(endpoint_table&);
-void add_order_timeline_endpoints(endpoint_table&, recipient_lookup const&);
+void add_order_timeline_endpoints(endpoint_table&);
 void add_payout_endpoints(endpoint_table&);
 void add_price_test_endpoints(endpoint_table&);
 void add_promo_code_endpoints(endpoint_table&);
+void add_unreachable_booking_endpoints(endpoint_table&);
 void add_voucher_endpoints(endpoint_table&, v1::promo_guesses&);
 void add_voucher_register_endpoints(endpoint_table&);
 void add_waiver_endpoints(endpoint_table&);

@@ -19,6 +19,7 @@
 #include "planning/catalog_versions/catalog_json.h"
 #include "server/common/all_refusals.h"
 #include "server/control/control.h"
+#include "server/control/unreachable_report.h"
 #include "server/storage/catalogue.h"
 #include "server/wiring/server.h"
 
@@ -187,7 +188,17 @@ json::object activation_json(server& s, json::object const& asked) {
   auto const outcome = asked.at("dry_run").as_bool()
                            ? s.catalogs.service.preview(request.content, request.guard)
                            : audited_activation(s, std::move(request));
-  return outcome ? outcome_json(*outcome) : refusal_json(outcome.error());
+  if (!outcome) return refusal_json(outcome.error());
+  auto departures = std::vector<departure_id>{};
+  for (auto const& each : outcome->impact.listed) {
+    departures.push_back(each.departure);
+    if (each.successor != each.departure) departures.push_back(each.successor);
+  }
+  auto out = outcome_json(*outcome);
+  if (auto const lines = unreachable_report(s, departures); !lines.empty()) {
+    out["unreachable"] = json::value_from(lines);
+  }
+  return out;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "server/control/console.h"
 
 #include <algorithm>
+#include <array>
 #include <exception>
 #include <filesystem>
 #include <string_view>
@@ -10,12 +11,14 @@
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/form.h"
+#include "platform/text/scan.h"
 #include "platform/text/utf8.h"
 #include "server/console/audit_snapshots.h"
 #include "server/control/catalog_control.h"
 #include "server/control/event_control.h"
 #include "server/control/operations.h"
 #include "server/control/restore_report.h"
+#include "server/control/unreachable_report.h"
 #include "server/storage/key_rotation.h"
 
 namespace chepiao::app {
@@ -86,6 +89,21 @@ std::string recorded(server& s, std::string const& line) {
   return answer;
 }
 
+// Who will not hear of this operation, as the items of its answer.
+std::string unreachable_items(server& s, std::string_view line) {
+  constexpr auto kAnnounced =
+      std::to_array<std::string_view>({"cancel-departure", "shorten-departure", "restock-departure",
+                                       "delay-departure", "platform-departure"});
+  if (std::ranges::find(kAnnounced, take_field(line, ' ')) == kAnnounced.end()) return {};
+  auto const departure = parse_departure_id(take_field(line, ' '));
+  auto out = std::string{};
+  for (auto const& each :
+       departure ? unreachable_report(s, {&*departure, 1}) : std::vector<std::string>{}) {
+    out += '\t' + each;
+  }
+  return out;
+}
+
 std::string check_restore_while_serving(server& s) {
   if (s.config.is_rehearsal) {
     return "failed: a rehearsal server calls no provider; stop it first";
@@ -116,9 +134,10 @@ std::string obey(server& s, std::string const& line) {
   if (operations::is_one(line) || is_event_request(line)) {
     auto const only_asks =
         line == "jobs" || line == "keys" || line == "staff" || line == "events" || line == "clock";
+    auto const unreachable = unreachable_items(s, line);  // before its passengers are moved
     auto answer = only_asks ? run_operation(s, line) : recorded(s, line);
     spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
-    return answer;
+    return answer.starts_with("ok") ? answer + unreachable : answer;
   }
   if (!line.starts_with(kBackup)) {
     return "failed: unknown order";

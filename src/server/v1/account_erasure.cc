@@ -9,6 +9,7 @@
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/personal_data.h"
+#include "identity/accounts/reach.h"
 #include "identity/accounts/sms_codes.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/failure.h"
@@ -95,8 +96,9 @@ async_result<void> erase_agency_data(request_context const& c, account_id accoun
 // Blocks until the erasure is recorded.
 async_result<void> erase_from_all_stores(request_context const& c, account_id account) {
   auto const stored = c.accounts.accounts().profile_of(account);
-  auto const address =
-      stored && !is_shared_address(c.accounts, account, stored->address()) ? stored->address() : "";
+  auto address = reach_of(c.accounts, c.outbox, account).address;
+  if (address.empty() && stored) address = stored->address();  // they may wait for a mail server
+  if (!address.empty() && is_shared_address(c.accounts, account, address)) address.clear();
   c.erasure.begin(account, address);
   return async_result<void>::from(
              [&](auto done) { c.accounts.personal().erase(account, std::move(done)); })

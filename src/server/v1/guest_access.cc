@@ -14,6 +14,7 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/or_refusal.h"
+#include "identity/accounts/reach.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
 #include "platform/ip/ip_address.h"
@@ -156,8 +157,8 @@ result<std::vector<stored_order>> guest_orders(request_context const& c, guest_g
 }
 
 result<void> confirm_bookings_again(request_context const& c, guest_grant const& grant) {
-  auto const profile = c.accounts.accounts().profile_of(grant.account);
-  if (!profile || !can_reach(c, profile->address())) return {};
+  auto const guest = reach_of(c.accounts, c.outbox, grant.account);
+  if (!guest.gets_messages()) return {};
   auto const orders = TRY(guest_orders(c, grant));
   auto confirmed = std::set<order_id>{};
   for (auto const& order : orders) {
@@ -167,8 +168,7 @@ result<void> confirm_bookings_again(request_context const& c, guest_grant const&
         std::ranges::count(booking.orders, order_status::ticketed, &stored_order::status) > 0;
     // The old address may have got the news of a cancellation.
     auto const write = has_tickets ? confirmation_email : guest_link_email;
-    auto email =
-        write(c.accounts, c.orders, c.catalog, booking, {profile->address(), profile->speaks});
+    auto email = write(c.accounts, c.orders, c.catalog, booking, recipient_of(guest));
     TRY(await_result<void>([&](auto done) { c.outbox->post(std::move(email), std::move(done)); }));
   }
   return {};

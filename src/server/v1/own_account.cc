@@ -7,7 +7,9 @@
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/personal_text.h"
+#include "identity/accounts/reach.h"
 #include "identity/accounts/second_factors.h"
+#include "notify/outbox/outbox.h"
 #include "platform/render/qr_code.h"
 #include "server/common/caller.h"
 #include "server/endpoint/conversions.h"
@@ -28,10 +30,15 @@ constexpr int kFactorCodeSide = 240;
 result<contract::Me> get_me(request_context const& c) {
   auto const found = c.accounts.accounts().profile_of(c.caller);
   if (!found) return refuse(refusal_code::unauthenticated);
+  auto const channel = [&](outbound::message_subject about) {
+    return name_of(reach_of(c.accounts, c.outbox, c.caller, about).by);
+  };
   return contract::Me{.account_id = to_hex_id(c.caller),
                       .username = found->username,
                       .email = found->email,
                       .email_confirmed = found->is_email_confirmed,
+                      .reached_by = channel(outbound::message_subject::booking),
+                      .watch_reached_by = channel(outbound::message_subject::watch_search),
                       .language = language_code(found->speaks),
                       .second_factor = c.accounts.factors().has(c.caller),
                       .common_password = c.accounts.customers().has_common_password(c.caller),

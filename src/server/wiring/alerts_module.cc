@@ -5,10 +5,11 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "identity/accounts/access_control.h"
-#include "identity/accounts/account_desk.h"
 #include "identity/accounts/customer_directory.h"
+#include "identity/accounts/reach.h"
 #include "platform/base/failure.h"
 #include "platform/base/lease_deadline.h"
 
@@ -22,6 +23,20 @@ constexpr auto kLastReceiptsTimeout = seconds{3};
 // The same for a repeated attempt, so that a receiver can drop a duplicate.
 std::string alert_id(std::string const& recipient, health::alert_message const& message) {
   return fmt::format("alert{:x}", std::hash<std::string>{}(recipient + message.text));
+}
+
+health::finding reach_finding(std::size_t recipients, std::vector<std::string> const& unreachable) {
+  if (recipients == 0) {
+    return {health::level::notice, {"没有管理员能收到", "No administrator can be reached"}};
+  }
+  if (!unreachable.empty()) {
+    return {health::level::notice,
+            {fmt::format("{} 收不到", fmt::join(unreachable, "、")),
+             fmt::format("Cannot reach {}", fmt::join(unreachable, ", "))}};
+  }
+  return {health::level::ok,
+          {fmt::format("{} 个邮箱或通知渠道", recipients),
+           fmt::format("Addresses and channels: {}", recipients)}};
 }
 
 }  // namespace
@@ -72,31 +87,29 @@ void alerts_module::find_recipients() {
     }
   }
   auto all = std::vector<health::alert_recipient>{};
+  auto unreachable = std::vector<std::string>{};
   try {
     for (auto const each : administrators) {
+      auto const before = all.size();
       add_recipients(each, all);
+      if (all.size() == before) unreachable.push_back(accounts_.username_of(each).value_or(""));
     }
   } catch (std::exception const& e) {
     report_failure("finding the recipients of alerts", e);
     return;
   }
-  reach_.set(all.empty()
-                 ? health::finding{health::level::notice,
-                                   {"没有管理员能收到", "No administrator can be reached"}}
-                 : health::finding{health::level::ok,
-                                   {fmt::format("{} 个邮箱或通知渠道", all.size()),
-                                    fmt::format("Addresses and channels: {}", all.size())}});
+  reach_.set(reach_finding(all.size(), unreachable));
   alerter_.set_recipients(std::move(all));
 }
 
 void alerts_module::add_recipients(account_id account, std::vector<health::alert_recipient>& all) {
-  auto const profile = post_.has_mail() ? accounts_.accounts().profile_of(account) : std::nullopt;
-  if (profile && profile->is_email_confirmed) {
+  auto const person = reach_of(accounts_, &post_.box(), account, outbound::message_subject::work);
+  if (person.gets_messages()) {
     auto const id = fmt::format("account {}", std::to_underlying(account));
-    all.push_back({id, [this, id, to = *profile](auto changes, auto done) {
+    all.push_back({id, [this, id, to = person](auto changes, auto done) {
                      auto const in = to.speaks == language::zh ? language::zh : language::en;
                      auto const message = write(changes, in);
-                     post_.send_now(to.email, in, message.email, alert_id(id, message),
+                     post_.send_now(to.address, in, message.email, alert_id(id, message),
                                     std::move(done));
                    }});
   }

@@ -36,31 +36,19 @@ notify_module::notify_module(module_environment const& env,
   accounts.checkouts().set_site(env.config.site);
 }
 
+reach notify_module::reach_of(account_id account, outbound::message_subject about) {
+  return chepiao::reach_of(accounts_, &post.box(), account, about);
+}
+
 std::optional<recipient> notify_module::mail_recipient(account_id account,
                                                        outbound::letter_kind kind) {
-  for (auto& each : recipients(account, kind)) {
-    if (outbound::mail_address_in(each.address) || outbound::is_phone_number(each.address)) {
-      return std::move(each);
-    }
-  }
-  return std::nullopt;
+  auto const person = reach_of(account, outbound::subject_of(kind));
+  return person.gets_messages() ? std::optional{recipient_of(person)} : std::nullopt;
 }
 
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {
   auto out = post.channels().recipients(account, kind);
-  auto const& box = post.box();
-  if (!box.sends_email() && !box.sms_provider()) return out;
-  auto const profile = accounts_.accounts().profile_of(account);
-  if (!profile || !profile->has_usable_address()) return out;
-  auto const& address = profile->address();
-  // Watch jobs cost nothing to start, so only what they book is worth a text message.
-  auto const is_about_search = kind == outbound::letter_kind::seats_seen ||
-                               kind == outbound::letter_kind::watch_stopped ||
-                               kind == outbound::letter_kind::watch_disrupted;
-  if (outbound::is_phone_number(address) ? !is_about_search && box.reaches(address)
-                                         : box.sends_email()) {
-    out.push_back({.address = address, .speaks = profile->speaks});
-  }
+  if (auto to = mail_recipient(account, kind)) out.push_back(*std::move(to));
   return out;
 }
 

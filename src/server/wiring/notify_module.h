@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "identity/accounts/identity.h"
+#include "identity/accounts/reach.h"
 #include "server/wiring/post_office.h"
 #include "server/wiring/server_module.h"
 
@@ -21,8 +22,9 @@ class notify_module final : public server_module {
 
   outbound::outbox* mail() const { return mail_; }  // see sends_email()
   own_channels& channels() { return post.channels(); }
-  // The account's push channels, and its confirmed email address or else its phone. Reads the
-  // database.
+  // These three read the database.
+  reach reach_of(account_id, outbound::message_subject);
+  // The account's push channels, and its email address or phone.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);
   // Of those, the email address or phone.
   std::optional<recipient> mail_recipient(account_id, outbound::letter_kind);

@@ -161,6 +161,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_departure_board_endpoints(table);
   console::add_departure_message_endpoints(table);
   console::add_departure_operation_endpoints(table);
+  console::add_unreachable_booking_endpoints(table);
   console::add_draft_endpoints(table);
   console::add_draft_entity_endpoints(table);
   console::add_email_endpoints(table);
@@ -172,8 +173,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_order_correction_endpoints(table);
   console::add_order_export_endpoints(table);
   console::add_order_search_endpoints(table);
-  console::add_order_timeline_endpoints(table,
-                                        std::bind_front(&notify_module::recipients, &s.notify));
+  console::add_order_timeline_endpoints(table);
   console::add_import_endpoints(table);
   console::add_payout_endpoints(table);
   console::add_price_test_endpoints(table);

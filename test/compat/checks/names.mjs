@@ -5,7 +5,11 @@ import { collectNames, serveWithEvents } from '../lib/names.mjs'
 import { replay } from '../lib/responses.mjs'
 
 // Lines of a release's lists that were wrong, each with the line that must exist in its place. The name and the samples are unchanged.
-const corrections = new Map([['chepiao_journal_flush_seconds_total gauge', 'chepiao_journal_flush_seconds_total counter']])
+const corrections = new Map([
+  ['chepiao_journal_flush_seconds_total gauge', 'chepiao_journal_flush_seconds_total counter'],
+  // An unverified address is no longer a reason to send nothing.
+  ['unconfirmed_email', 'no_email'].map((reason) => `POST /api/v1/admin/departures/{id}/message-previews 200 unreachable[].reason=${reason}`),
+])
 
 // Release 003bb6a had none of these interfaces.
 const laterLists = ['grpc', 'event-fields', 'python']

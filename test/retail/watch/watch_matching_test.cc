@@ -151,7 +151,8 @@ TEST_F(watch_matching, ends_a_job_as_over_when_its_trains_left_during_a_restart)
   restart([&] { time.set(world.schedule.day_start(kToday + 1) + std::chrono::hours{12}); });
   works();
   EXPECT_EQ(job(1).state, watch_state::over);
-  EXPECT_TRUE(failures.empty());
+  ASSERT_EQ(failures.size(), 1U);
+  EXPECT_EQ(failures[0].why, refusal_code::watched_trains_left);
 }
 
 TEST_F(watch_matching, goes_on_until_a_student_gets_a_trip_back) {

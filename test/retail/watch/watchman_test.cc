@@ -290,8 +290,14 @@ TEST_F(watched_sale, ends_when_its_last_train_has_left_or_its_owner_says_so) {
   EXPECT_TRUE(watch->stop(account_id{2}, watch_id{1'002}));
   EXPECT_EQ(job(2).state, watch_state::stopped);
   time.set(world.schedule.day_start(kToday + 1) + seconds{8 * 3600});
+  has_post = false;
+  works();
+  EXPECT_EQ(job(1).state, watch_state::watching) << "its owner has not been told yet";
+  has_post = true;
+  time.advance(seconds{60});
   works();
   EXPECT_EQ(job(1).state, watch_state::over);
+  EXPECT_EQ(failures.size(), 1U);
 }
 
 TEST_F(watched_sale, has_nothing_to_do_because_one_of_its_trains_has_left) {

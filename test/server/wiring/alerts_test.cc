@@ -146,11 +146,11 @@ TEST_F(server_alerts, tell_the_administrator_of_a_failed_backup_at_once_and_of_i
   EXPECT_EQ(emails().size(), before + 2);
 }
 
-TEST_F(server_alerts, go_to_no_unconfirmed_address) {
+TEST_F(server_alerts, go_to_an_unverified_address) {
   add_account("boss", "administrator", false);
   run_backup(true);
   EXPECT_THAT(pushed_after(), ElementsAre(HasSubstr("Backup")));
-  EXPECT_THAT(emails(), IsEmpty());
+  EXPECT_THAT(emails(), ElementsAre(HasSubstr("boss@rail.example")));
 }
 
 TEST_F(server_alerts, report_a_mail_server_that_stays_down) {

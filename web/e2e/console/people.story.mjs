@@ -11,12 +11,16 @@ import { correct, openOrderOf, writeToPassengers } from './people.steps.mjs'
 const inbox = await new Inbox().start()
 export const server = { feed: fileURLToPath(new URL('../../../demo/coach', import.meta.url)), flags: inbox.flags() }
 
-async function buyReturn(api, name) {
+async function returnTrip(api, name) {
   const leg = async (from, to, days) => {
     const [{ legs, classes }] = (await api('GET', `/journeys?from=${from}&to=${to}&date=${day(days)}`)).journeys
     return { departure_id: legs[0].departure_id, from, to, class: classes[0].class }
   }
-  const held = await api('POST', '/orders', { legs: [await leg('MUC', 'SZG', 3), await leg('SZG', 'MUC', 5)], passengers: [{ name }] })
+  return { legs: [await leg('MUC', 'SZG', 3), await leg('SZG', 'MUC', 5)], passengers: [{ name }] }
+}
+
+async function buyReturn(api, name) {
+  const held = await api('POST', '/orders', await returnTrip(api, name))
   return api('POST', `/orders/${held.order_id}/payments`, { method: 'sandbox' })
 }
 
@@ -28,14 +32,28 @@ export default async function ({ open, step, t, server: { url } }) {
   const { token } = await anyone('POST', '/guest-sessions', { email: wrong, language: 'de' })
   const order = await buyReturn(apiClient(url, token), 'Gerta Müller')
   const unverified = await buyReturn((await signInToApi(url, 'demo')).api, 'Tom Baker')
+  const phone = '+4915123456789'
+  const walkIn = await staff.api('POST', '/admin/counter/orders', { ...(await returnTrip(anyone, 'Ida Brandt')), phone })
+  await staff.api('POST', `/admin/orders/${walkIn.order_id}/payments`, { method: 'counter' })
   const confirmation = await inbox.email(wrong, 1)
 
   await step('a message is previewed, and arrives as text in a German email', async () => {
     await staff.goto(`/departures/${order.legs[0].departure_id}`)
-    assert.match(await writeToPassengers(staff, 'Abfahrt heute an Steig <4>.\nToday we leave from bay 4.'), new RegExp(unverified.reference))
+    const preview = await writeToPassengers(staff, 'Abfahrt heute an Steig <4>.\nToday we leave from bay 4.')
+    assert.deepEqual([walkIn.reference, phone, unverified.reference].map((each) => preview.includes(each)), [true, true, false])
     const email = await inbox.email(wrong, 2)
     assert.match(email.subject, /Mitteilung zu Ihrer Reise/)
     assert.match(email.html, /Steig &lt;4&gt;/)
+  })
+
+  await step('the dialogs that cancel or retime say whom to call', async () => {
+    for (const action of ['change.cancel.title', 'reschedule.shift.title']) {
+      await staff.button(t('c.departures.more'), page.getByRole('main')).click()
+      await page.getByRole('menuitem', { name: t(`c.departures.${action}`) }).click()
+      await page.getByRole('dialog').getByRole('link', { name: phone }).waitFor()
+      await staff.inspect(`unreachable-${action.split('.')[1]}`)
+      await page.keyboard.press('Escape')
+    }
   })
 
   await step('the corrected address gets tickets with the corrected name, and the old link ends', async () => {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useRoute } from 'vue-router'
+import ReachNotice from '@/features/account/ReachNotice.vue'
 import NoticeSection from '@/features/notice/NoticeSection.vue'
 import TripList from '@/features/trip/TripList.vue'
 
@@ -28,5 +29,6 @@ const tab = computed(() => tabs.find((name) => name === route.query['show']) ?? 
     </nav>
     <NoticeSection v-if="tab !== 'past'" :only-new="tab === 'upcoming'" />
     <TripList v-if="tab !== 'updates'" :key="tab" :when="tab" />
+    <ReachNotice class="mt-4" />
   </div>
 </template>

@@ -2,6 +2,7 @@
 import { shallowRef, useTemplateRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { WatchJob } from '@/api/types'
+import ReachNotice from '@/features/account/ReachNotice.vue'
 import OfflineNotice from '@/features/offline/OfflineNotice.vue'
 import { useLiveLoad } from '@/features/trip/useLiveLoad'
 import WatchCard from '@/features/watch/WatchCard.vue'
@@ -28,6 +29,7 @@ function closeForm(): void {
   <div class="mx-auto max-w-3xl space-y-4">
     <h1 ref="heading" tabindex="-1" class="mb-2 text-2xl font-semibold tracking-tight sm:text-3xl">{{ $t('watch.heading') }}</h1>
     <p class="text-muted">{{ $t('watch.intro') }}</p>
+    <ReachNotice about="watch" />
     <WatchForm v-if="draft.isOpen" @added="closeForm" @cancel="closeForm" />
     <UiButton v-else variant="primary" @click="draft.isOpen = true">{{ $t('watch.add') }}</UiButton>
     <OfflineNotice v-if="offlineSince" :saved-at="offlineSince" />

@@ -111,8 +111,7 @@ result<guest_contact> with_pass_email(request_context const& c,
     if (!pass && pass.error().code == refusal_code::unknown_order) continue;
     auto const account = TRY(std::move(pass)).order.account;
     auto const owner = c.accounts.accounts().profile_of(account);
-    if (owner && !owner->email.empty() &&
-        (owner->is_email_confirmed || is_walk_in(c.accounts, account))) {
+    if (owner && !owner->email.empty()) {
       contact.email = owner->email;
       contact.language = owner->speaks;
     }

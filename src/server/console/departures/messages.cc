@@ -2,26 +2,21 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "back_office/departure_board/board.h"
-#include "back_office/order_index/departure_orders.h"
-#include "back_office/order_index/order_lookup.h"
-#include "back_office/order_index/timeline.h"
 #include "back_office/order_notes/departure_messages.h"
 #include "back_office/order_notes/refusals.h"
 #include "contract/staff_orders.h"
-#include "identity/accounts/account_desk.h"
 #include "notify/outbox/post_together.h"
 #include "platform/text/typed_text.h"
 #include "retail/order_notices/departure_message_email.h"
+#include "sales/read_model/order_store.h"
 #include "server/common/caller.h"
+#include "server/console/departures/departure_bookings.h"
 #include "server/console/endpoints.h"
-#include "server/console/orders/order_json.h"
 #include "server/endpoint/conversions.h"
 #include "server/endpoint/endpoint_table.h"
 
@@ -33,82 +28,27 @@ namespace {
 constexpr auto kMessageCharactersMax = std::size_t{2000};
 constexpr auto kMessagesQueuedAtOnce = std::size_t{64};
 
-struct addressed_booking {
-  order_id booking;
-  account_id account{};
-  leg_facts leg;
-  std::set<std::pair<passenger_id, document_hash>> passengers{};
-  recipient to{};
-};
-
 struct message_audience {
-  std::vector<addressed_booking> reachable;
-  std::vector<addressed_booking> unreachable;
+  std::vector<departure_booking> reachable;
+  std::vector<contract::UnreachableBooking> unreachable;
 };
-
-// The tickets that the operator has refunded or moved, bit by bit.
-ticket_mask disrupted_tickets(sql::connection& db, order_id order) {
-  constexpr auto kEntriesMax = std::size_t{500};
-  auto out = ticket_mask{};
-  if (auto const indexed = find_indexed_order(db, order)) {
-    for (auto const& each : timeline_of(db, indexed->number, kEntriesMax)) {
-      if (each.cause == refund_cause::disruption) out |= each.tickets;
-    }
-  }
-  return out;
-}
-
-result<std::map<order_id, addressed_booking>> bookings_on_departure(request_context const& c,
-                                                                    sql::connection& db,
-                                                                    departure_id id) {
-  if (!find_board_departure(db, c.schedule, id))
-    return refuse(refusal_code::unknown_departure, "id");
-  auto out = std::map<order_id, addressed_booking>{};
-  for (auto const& each : orders_of_departure(db, id)) {
-    auto const order = c.orders.find(each.order);
-    if (!order || !was_ticketed(order->status)) continue;
-    auto const disrupted =
-        order->refunded.any() ? disrupted_tickets(db, each.order) : ticket_mask{};
-    for (auto i = std::size_t{0}; i < order->tickets.size(); ++i) {
-      auto const& ticket = order->tickets[i];
-      auto const& route = order->routes.at(i);
-      auto const is_valid = !order->refunded.has(i);
-      auto const is_stranded = route.status.cancelled && disrupted.has(i);
-      if (ticket.departure != id || (!is_valid && !is_stranded)) continue;
-      auto& booking =
-          out.try_emplace(order->booking,
-                          addressed_booking{order->booking, order->account, route.current()})
-              .first->second;
-      booking.passengers.emplace(ticket.passenger, ticket.document);
-    }
-  }
-  return out;
-}
 
 // A text message that is cut short could mislead.
-bool can_carry(request_context const& c, std::string const& address, std::string_view text) {
-  if (!outbound::is_phone_number(address)) {
-    // Without any provider, the preview still shows who would get it.
-    return c.outbox == nullptr ? outbound::mail_address_in(address).has_value()
-                               : c.outbox->reaches(address);
-  }
-  auto const provider = c.outbox != nullptr ? c.outbox->sms_provider() : nullptr;
-  return provider && provider->accepts(address) &&
-         character_count(text) <= provider->news_characters_max;
+bool is_too_long_for(request_context const& c, reach const& buyer, std::string_view text) {
+  auto const provider = buyer.by == reach_channel::text ? c.outbox->sms_provider() : nullptr;
+  return provider && character_count(text) > provider->news_characters_max;
 }
 
 result<message_audience> audience_of(request_context const& c, departure_message const& message) {
-  auto const id = message.departure;
-  TRY(catch_up_read_models(c));
-  auto bookings =
-      TRY(c.reporting.read([&](sql::connection& db) { return bookings_on_departure(c, db, id); }));
   auto out = message_audience{};
-  for (auto& [order, each] : bookings) {
-    auto const profile = c.accounts.accounts().profile_of(each.account);
-    if (profile) each.to = {.address = profile->address(), .speaks = profile->speaks};
-    auto const is_reachable =
-        profile && profile->has_usable_address() && can_carry(c, each.to.address, message.text);
-    (is_reachable ? out.reachable : out.unreachable).push_back(std::move(each));
+  for (auto& each : TRY(bookings_of_departure(booking_sources_of(c), message.departure))) {
+    auto const is_too_long = is_too_long_for(c, each.buyer, message.text);
+    if (each.buyer.gets_messages() && !is_too_long) {
+      out.reachable.push_back(std::move(each));
+      continue;
+    }
+    out.unreachable.push_back(unreachable_booking_json(c.accounts, each));
+    if (is_too_long) out.unreachable.back().reason = "too_long";
   }
   return out;
 }
@@ -125,10 +65,10 @@ result<departure_message> departure_message_in(request_context const& c,
 }
 
 outbound::letter message_email_for(request_context const& c,
-                                   addressed_booking const& each,
+                                   departure_booking const& each,
                                    std::string_view text) {
   return departure_message_email(c.accounts, c.catalog, c.orders.find_booking(each.booking).value(),
-                                 each.leg, text, each.to);
+                                 each.leg, text, recipient_of(each.buyer));
 }
 
 result<contract::DepartureMessagePreview> preview_departure_message(
@@ -137,10 +77,10 @@ result<contract::DepartureMessagePreview> preview_departure_message(
   auto const audience = TRY(audience_of(c, message));
   auto out = contract::DepartureMessagePreview();
   auto passengers = std::size_t{0};
-  auto by_language = std::map<outbound::language, std::vector<addressed_booking const*>>{};
+  auto by_language = std::map<outbound::language, std::vector<departure_booking const*>>{};
   for (auto const& each : audience.reachable) {
     passengers += each.passengers.size();
-    by_language[each.to.speaks].push_back(&each);
+    by_language[each.buyer.speaks].push_back(&each);
   }
   out.can_send = c.outbox != nullptr;
   out.bookings = audience.reachable.size();
@@ -148,7 +88,7 @@ result<contract::DepartureMessagePreview> preview_departure_message(
   for (auto const& [spoken, bookings] : by_language) {
     // The email, unless all who read this language get a text message.
     auto const* const sample = *std::ranges::max_element(
-        bookings, {}, [](auto const* each) { return each->to.address.contains('@'); });
+        bookings, {}, [](auto const* each) { return each->buyer.by == reach_channel::email; });
     auto const content = message_email_for(c, *sample, message.text).content.value();
     // Only a block's text: the address of the button opens the booking.
     auto const text = [](outbound::email_block const& block) { return contract::text{block.text}; };
@@ -157,20 +97,14 @@ result<contract::DepartureMessagePreview> preview_departure_message(
                           .subject = content.subject,
                           .paragraphs = contract::list_of(content.blocks, text)});
   }
-  for (auto const& each : audience.unreachable) {
-    out.unreachable.push_back(
-        {.order_id = to_text(each.booking),
-         .reference = to_text(reference_of(each.booking)),
-         .passengers = each.passengers.size(),
-         .reason = each.to.address.contains('@') ? "unconfirmed_email" : "no_email"});
-  }
+  out.unreachable = audience.unreachable;
   return out;
 }
 
 // Posts them together, so that they share a flush. `queued` gets those that are durable, also if
 // others are refused.
 result<void> queue_message_emails(request_context const& c,
-                                  std::span<addressed_booking const> bookings,
+                                  std::span<departure_booking const> bookings,
                                   std::string_view text,
                                   std::vector<order_id>& queued) {
   auto emails = contract::list_of(

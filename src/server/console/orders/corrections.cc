@@ -12,6 +12,8 @@
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/email_address.h"
 #include "identity/accounts/name_corrections.h"
+#include "identity/accounts/reach.h"
+#include "notify/outbox/outbox.h"
 #include "sales/read_model/stored_copies.h"
 #include "server/console/counter/staff_order.h"
 #include "server/console/endpoints.h"
@@ -80,7 +82,8 @@ result<contract::CorrectedEmail> correct_order_email(request_context const& c,
     }
   }
   TRY(v1::confirm_bookings_again(c, grant));
-  return contract::CorrectedEmail{.tickets_sent = v1::can_reach(c, email) &&
+  auto const is_reached = reach_of(c.accounts, c.outbox, account).gets_messages();
+  return contract::CorrectedEmail{.tickets_sent = is_reached &&
                                                   std::ranges::count(orders, order_status::ticketed,
                                                                      &stored_order::status) > 0};
 }

@@ -16,6 +16,7 @@
 #include "back_office/order_notes/resend_log.h"
 #include "back_office/order_notes/staff_commands.h"
 #include "contract/staff_orders.h"
+#include "identity/accounts/reach.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
 #include "platform/base/enum_table.h"
@@ -185,37 +186,34 @@ result<void> delete_order_note(request_context const& c) {
 }
 
 // Only ever to the customer's own address: a ticket's barcode opens a gate for whoever has it.
-result<void> send_confirmation(request_context const& c,
-                               stored_order const& order,
-                               recipient_lookup const& recipients_of) {
+result<void> send_confirmation(request_context const& c, stored_order const& order) {
   auto const booking = c.orders.find_booking(order.order);
   if (!booking ||
       std::ranges::count(booking->orders, order_status::ticketed, &stored_order::status) == 0) {
     return refuse(refusal_code::no_valid_tickets);
   }
   if (c.outbox == nullptr) return refuse(refusal_code::email_not_configured);
-  auto const recipients = recipients_of(order.account, outbound::letter_kind::order_ticketed);
-  if (recipients.empty()) return refuse(refusal_code::no_email_address);
-  auto email = confirmation_email(c.accounts, c.orders, c.catalog, *booking, recipients.back());
+  auto const buyer = reach_of(c.accounts, c.outbox, order.account);
+  if (!buyer.gets_messages()) return refuse(refusal_code::no_email_address);
+  auto email = confirmation_email(c.accounts, c.orders, c.catalog, *booking, recipient_of(buyer));
   return await_result<void>([&](auto done) { c.outbox->post(std::move(email), std::move(done)); });
 }
 
 }  // namespace
 
-void add_order_timeline_endpoints(endpoint_table& table, recipient_lookup const& recipients) {
+void add_order_timeline_endpoints(endpoint_table& table) {
   table.add<op::getOrderTimeline>(get_order_timeline);
   table.add<op::listOrderNotes>(list_order_notes);
   table.add<op::addOrderNote>(add_order_note);
   table.add<op::deleteOrderNote>(delete_order_note);
   // Shared, so that two requests with one key cannot both send.
   auto const resends = std::make_shared<resend_log>(table.environment->leader.value().records);
-  table.add<op::resendConfirmation>(
-      [resends, recipients](request_context const& c) -> result<void> {
-        auto const order = TRY(stored_order_in(c));
-        auto const key = TRY(idempotency_key(c.request));
-        return resends->once({.order = order.order, .staff = c.caller, .at = c.time.now()}, key,
-                             [&] { return send_confirmation(c, order, recipients); });
-      });
+  table.add<op::resendConfirmation>([resends](request_context const& c) -> result<void> {
+    auto const order = TRY(stored_order_in(c));
+    auto const key = TRY(idempotency_key(c.request));
+    return resends->once({.order = order.order, .staff = c.caller, .at = c.time.now()}, key,
+                         [&] { return send_confirmation(c, order); });
+  });
 }
 
 }  // namespace chepiao::api::console

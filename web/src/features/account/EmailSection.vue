@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { reactive, ref, shallowRef } from 'vue'
+import { computed, reactive, ref, shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Me, Receipt } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -13,6 +14,8 @@ import OwnPasswordField from './OwnPasswordField.vue'
 const { me } = defineProps<{ me: Me }>()
 const emit = defineEmits<{ changed: [] }>()
 
+const store = useSettingsStore()
+const sendsEmail = computed(() => store.settings?.sends_email !== false)
 const open = ref(false)
 const tried = ref(false)
 const form = reactive({ email: '', password: '' })
@@ -41,11 +44,12 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
       <div class="min-w-0">
         <h2 class="text-xl font-semibold">{{ $t('account.email') }}</h2>
         <p class="break-all">{{ me.email }}</p>
-        <p v-if="me.email" class="text-sm" :class="me.email_confirmed ? 'text-rail' : 'text-warn'">
+        <p v-if="!sendsEmail" class="text-sm text-warn">{{ $t('reach.noMail') }}</p>
+        <p v-else-if="me.email" class="text-sm" :class="me.email_confirmed ? 'text-rail' : 'text-warn'">
           {{ me.email_confirmed ? $t('profile.confirmed') : $t('profile.notConfirmed') }}
         </p>
       </div>
-      <div class="flex flex-wrap gap-3">
+      <div v-if="sendsEmail" class="flex flex-wrap gap-3">
         <UiButton v-if="me.email && !me.email_confirmed && !receipt" :pending="asking" @click="ask(false)">{{ $t('profile.confirm') }}</UiButton>
         <UiButton v-if="!open" @click="open = true">{{ $t(me.email ? 'profile.changeEmail' : 'sms.addEmail') }}</UiButton>
       </div>

@@ -2,6 +2,8 @@
 // What one order of a booking waits for: its payment, or seats. A change also shows the tickets that it holds.
 import { onMounted, shallowRef, useTemplateRef } from 'vue'
 import type { Order, Payment } from '@/api/types'
+import ReachNotice from '@/features/account/ReachNotice.vue'
+import { useGuestStore } from '@/features/guest/guestStore'
 import PaymentProgress from '@/features/payment/PaymentProgress.vue'
 import { productText as pt } from '@/features/product/productText'
 import HeldSeatNotice from '@/features/seat/HeldSeatNotice.vue'
@@ -14,6 +16,7 @@ import OrderPayment from './OrderPayment.vue'
 defineProps<{ order: Order }>()
 defineEmits<{ stale: [] }>()
 
+const guest = useGuestStore()
 const payment = shallowRef<Payment>()
 const changeHeading = useTemplateRef<HTMLElement>('changeHeading')
 
@@ -26,6 +29,7 @@ onMounted(() => changeHeading.value?.focus())
   <PaymentProgress :order-id="order.order_id" :begun="payment" :order-status="order.status" :due="isUnpaid(order) ? (order.due ?? order.total).amount : undefined" :service-cancelled="order.status === 'CANCELLED' && order.legs.some(({ status }) => status === 'cancelled')" @settled="$emit('stale')" />
   <template v-if="isUnpaid(order)">
     <HeldSeatNotice v-for="ticket in order.tickets" :key="ticket.ticket_id" :ticket="ticket" />
+    <ReachNotice v-if="!guest.canOpen(order.order_id)" />
     <OrderPayment :order="order" @stale="$emit('stale')" @begun="payment = $event" />
     <OrderTerms :order="order" />
     <TicketCard v-for="ticket in order.replaces ? order.tickets : []" :key="ticket.ticket_id" :ticket="ticket" />

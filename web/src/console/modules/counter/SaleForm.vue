@@ -204,6 +204,7 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
           <FormField v-model="contact.phone" type="tel" :label="$t('c.counter.phone')" :error="refusalAt('phone')" autocomplete="off" />
           <UiButton type="submit" variant="primary" class="max-md:col-span-2 md:mt-6" :aria-busy="hold.pending.value">{{ $t('c.counter.hold') }} <KeyHint name="Enter" /></UiButton>
         </div>
+        <p v-if="!(contact.email && store.settings?.sends_email) && !(contact.phone && store.settings?.sends_sms)" class="mt-2 text-sm text-muted">{{ $t('c.counter.unreachable') }}</p>
         <PassengerLanguageSelect class="mt-3" />
       </PageSection>
     </div>

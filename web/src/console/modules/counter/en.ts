@@ -26,6 +26,7 @@ export default {
   keys: { train: 'Departure', class: 'Class', number: 'Type a service number to jump to it', next: 'Next' },
   email: 'Email (optional)',
   phone: 'Phone (optional)',
+  unreachable: 'A buyer whom we cannot email or text hears of a cancellation only if staff call. Ask for a phone number.',
   hold: 'Hold seats',
   uncertain: 'It may have gone through. Try again: it will not be done twice.',
   discard: 'Do not retry',

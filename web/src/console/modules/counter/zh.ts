@@ -24,6 +24,7 @@ export default {
   keys: { train: '选班次', class: '选席别', number: '输入班次号可直接跳转', next: '下一步' },
   email: '邮箱（选填）',
   phone: '手机号（选填）',
+  unreachable: '收不到邮件或短信的购票人，停运时只能由工作人员电话通知。请留下联系电话。',
   hold: '占座',
   uncertain: '无法确定是否已办理成功。请重试，不会重复办理。',
   discard: '不再重试',

@@ -17,6 +17,7 @@ import { serviceTitle } from '@/features/journey/serviceTitle'
 import UiSelect from '@/ui/UiSelect.vue'
 import { type Chart, departuresApi } from './api'
 import { stopOptions } from './stops'
+import UnreachableBookings from './UnreachableBookings.vue'
 
 const minutesMax = 48 * 60
 
@@ -71,5 +72,6 @@ watch(() => form.values.stop, (index) => (form.values.platform = chart.stops[Num
       maxlength="32"
       autofocus
     />
+    <UnreachableBookings :departure-ids="[chart.departure.departure_id]" />
   </FormDialog>
 </template>

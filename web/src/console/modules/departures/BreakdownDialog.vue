@@ -18,6 +18,7 @@ import { breakdownStops, expectedArrival, inMinutes, mayHaveReached, passengersA
 import ReplacementPicker from './ReplacementPicker.vue'
 import { signedMinutes } from './reschedule'
 import { rangeCodes, servedRange, stopName } from './stops'
+import UnreachableBookings from './UnreachableBookings.vue'
 
 type Remedy = 'relief' | 'swap' | 'end'
 const minutesMax = 24 * 60
@@ -127,5 +128,6 @@ watch(remedies, (offered) => offered.some(({ value }) => value === form.values.r
       <p v-else class="font-semibold">{{ $t(`c.departures.breakdown.${isFirst ? 'all' : 'concerned'}`, { ...names, ...passengersAt(chart, index), count: passengersAt(chart, index).aboard + passengersAt(chart, index).later }) }}</p>
       <p>{{ $t('c.departures.breakdown.text') }}</p>
     </UiNotice>
+    <UnreachableBookings :departure-ids="[chart.departure.departure_id]" />
   </FormDialog>
 </template>

@@ -15,6 +15,7 @@ import { type Change, type ChangeKind, type Chart, departuresApi } from './api'
 import ReplacementPicker from './ReplacementPicker.vue'
 import StopRangeSelect from './StopRangeSelect.vue'
 import { rangeCodes, servedRange } from './stops'
+import UnreachableBookings from './UnreachableBookings.vue'
 
 const { kind, chart } = defineProps<{ kind: ChangeKind; chart: Chart }>()
 const emit = defineEmits<{ changed: []; close: [] }>()
@@ -77,5 +78,6 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
     </UiNotice>
     <UiNotice v-else-if="impact.pending || formations.pending" data-state="loading">{{ $t('common.loading') }}</UiNotice>
     <UiNotice v-else>{{ $t(kind === 'restock' ? 'c.departures.change.noFormation' : 'c.departures.change.choose') }}</UiNotice>
+    <UnreachableBookings :departure-ids="[chart.departure.departure_id]" />
   </FormDialog>
 </template>

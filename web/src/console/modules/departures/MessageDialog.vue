@@ -11,7 +11,7 @@ import FormField from '@/console/ui/FormField.vue'
 import { locale } from '@/i18n'
 import UiNotice from '@/ui/UiNotice.vue'
 import { departuresApi } from './api'
-import OrderLink from './OrderLink.vue'
+import UnreachableList from './UnreachableList.vue'
 
 const { departureId } = defineProps<{ departureId: string }>()
 const emit = defineEmits<{ close: [] }>()
@@ -49,14 +49,7 @@ const { run, pending, problem } = useAsyncAction(async () => {
     <template v-if="preview">
       <UiNotice v-if="!preview.can_send" tone="warn">{{ $t('c.departures.message.noMail') }}</UiNotice>
       <p role="status" class="font-medium">{{ $t('c.departures.message.reaches', preview.passengers) }}</p>
-      <UiNotice v-if="preview.unreachable.length" tone="warn">
-        {{ $t('c.departures.message.unreachable', preview.unreachable.length) }}
-        <ul class="max-h-40 overflow-y-auto" tabindex="0">
-          <li v-for="each in preview.unreachable" :key="each.order_id">
-            <OrderLink :order="each" target="_blank" /> · {{ $t('c.departures.message.passengers', each.passengers) }} · {{ $t(`c.departures.message.reasons.${each.reason}`) }}
-          </li>
-        </ul>
-      </UiNotice>
+      <UnreachableList :bookings="preview.unreachable" />
       <details v-for="(email, index) in preview.emails" :key="email.language" :open="index === 0" class="rounded-lg border border-line p-3">
         <summary class="cursor-pointer text-muted">{{ $t('c.departures.message.example', { language: languageName(email.language) }, email.bookings) }}</summary>
         <div :lang="email.language" class="mt-2 space-y-2 wrap-anywhere">

@@ -20,6 +20,7 @@ import UiSelect from '@/ui/UiSelect.vue'
 import { type Chart, departuresApi } from './api'
 import { laterBy, signedMinutes } from './reschedule'
 import { stopTime } from './stops'
+import UnreachableBookings from './UnreachableBookings.vue'
 
 const minutesMax = { copy: 7 * 24 * 60, shift: 6 * 60 }
 
@@ -84,5 +85,6 @@ const isPast = computed(() => Boolean(leaves.value) && Date.parse(leaves.value ?
     <UiNotice v-if="leaves" :tone="isPast ? 'danger' : 'info'">
       {{ $t(`c.departures.reschedule.${isPast ? 'past' : 'leaves'}`, { station: placeName(origin.station), time: `${dayText(dayOf(leaves))} ${clockTime(leaves)}` }) }}
     </UiNotice>
+    <UnreachableBookings v-if="what === 'shift'" :departure-ids="[chart.departure.departure_id]" />
   </FormDialog>
 </template>

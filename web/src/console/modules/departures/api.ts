@@ -18,6 +18,7 @@ export type ChangeKind = 'cancel' | 'shorten' | 'restock'
 const seatsPerRequest = 256
 
 export const departuresApi = {
+  unreachable: (departure_ids: string[], signal: AbortSignal) => post('/admin/unreachable-bookings', { body: { departure_ids }, signal }),
   previewMessage: (id: string, text: string) => post('/admin/departures/{id}/message-previews', { path: { id }, body: { text } }),
   sendMessage: (id: string, text: string, key: string) => post('/admin/departures/{id}/messages', { path: { id }, body: { text }, key }),
   board: (query: Query<'/admin/departures'>, signal: AbortSignal) => get('/admin/departures', { query, signal }),

@@ -194,10 +194,14 @@ export default {
     queued: '{count} email is queued | {count} emails are queued',
     noMail: 'No mail server is set up, so nothing can be sent.',
     reaches: 'No passenger can be reached by email. | This reaches {count} passenger. | This reaches {count} passengers, with one email for each booking.',
-    unreachable: '{count} booking cannot be reached: | {count} bookings cannot be reached:',
-    passengers: '{count} passenger | {count} passengers',
-    reasons: { no_email: 'no email address', unconfirmed_email: 'address not verified' },
     example: '{language}: {count} email | {language}: one of {count} emails',
+  },
+  unreachable: {
+    heading: '{count} booking gets no email or text. Tell its passengers yourself: | {count} bookings get no email or text. Tell their passengers yourself:',
+    passengers: '{count} passenger | {count} passengers',
+    noPhone: 'no phone number',
+    reasons: { no_email: 'no email address', no_mail_server: 'email is not set up', no_sms: 'SMS is not set up for this number', too_long: 'too long for a text' },
+    truncated: 'Not all bookings that cannot be reached are listed.',
   },
   manifest: {
     title: 'Crew manifest',

@@ -177,10 +177,14 @@ export default {
     queued: '{count} 封邮件已加入发送队列',
     noMail: '尚未设置邮件服务，无法发送。',
     reaches: '可通知 {count} 位乘客，每个订单一封邮件。',
-    unreachable: '以下 {count} 个订单无法通知：',
-    passengers: '{count} 位乘客',
-    reasons: { no_email: '未留邮箱', unconfirmed_email: '邮箱未验证' },
     example: '{language}邮件示例（共 {count} 封）',
+  },
+  unreachable: {
+    heading: '以下 {count} 个订单收不到邮件或短信，请自行通知乘客：',
+    passengers: '{count} 位乘客',
+    noPhone: '未留电话',
+    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', too_long: '内容超出短信长度' },
+    truncated: '收不到通知的订单未全部列出。',
   },
   manifest: { title: '乘务名单', text: '按席位列出已售车票。PDF 另列各站上下车的席位。下载会记入审计日志。', format: '格式', language: '语言', names: '包含姓名和部分隐藏的证件号码', download: '下载' },
 }

@@ -162,6 +162,7 @@ export default {
       code_template: { label: 'Template for codes', hint: 'Its code, such as SMS_123456789. Variable: code' },
       booking_template: { label: 'Template for bookings', hint: 'Variables: reference, news, link' },
       journey_template: { label: 'Template for journeys', hint: 'Variables: reference, news, journey, link' },
+      watch_template: { label: 'Template for watch jobs', hint: 'Variables: news, journey. Without it, watch jobs text only what they book' },
       account_sid: { label: 'Account SID' },
       auth_token: { label: 'Auth token' },
       from: { label: 'Sender', hint: 'A Twilio number, a sender name, or a messaging service’s SID' },

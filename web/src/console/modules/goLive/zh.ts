@@ -160,6 +160,7 @@ export default {
       code_template: { label: '验证码模板', hint: '模板编号，如 SMS_123456789。变量：`code`' },
       booking_template: { label: '订单通知模板', hint: '变量：`reference`、`news`、`link`' },
       journey_template: { label: '行程通知模板', hint: '变量：`reference`、`news`、`journey`、`link`' },
+      watch_template: { label: '抢票通知模板', hint: '变量：`news`、`journey`。不填则抢票任务只在下单后发短信' },
       account_sid: { label: '账号 SID' },
       auth_token: { label: '认证令牌' },
       from: { label: '发送方', hint: '在服务商处购买的号码、发送方名称或消息服务的 SID' },

@@ -8,6 +8,7 @@ import type { Column } from '../../../ui/column'
 import DataTable from '../../../ui/DataTable.vue'
 import StatTile from '../../../ui/StatTile.vue'
 import StatusTag from '../../../ui/StatusTag.vue'
+import UnreachableBookings from '../../departures/UnreachableBookings.vue'
 import type { Activation, Impact } from '../types'
 import UnsellableNotice from '../UnsellableNotice.vue'
 
@@ -29,6 +30,8 @@ function changeOf(departure: Departure): string {
     departure.coaches_changed && t('c.catalog.impact.coaches'),
   ].filter(Boolean).join(' · ')
 }
+
+const departureNames = computed(() => new Map(outcome.impact.listed.map(({ departure_id, train, date }) => [departure_id, `${train} ${date}`])))
 
 const columns = computed((): Column<Departure>[] => [
   { id: 'train', header: t('c.catalog.service.one') },
@@ -64,6 +67,7 @@ const columns = computed((): Column<Departure>[] => [
       <p v-if="outcome.impact.departures > outcome.impact.listed.length" class="text-muted">
         {{ $t('c.catalog.notListed', { count: format.number(outcome.impact.departures - outcome.impact.listed.length) }) }}
       </p>
+      <UnreachableBookings :departure-ids="[...departureNames.keys()]" :label-of="(id) => departureNames.get(id)" />
     </template>
     <UiNotice v-if="outcome.overridden.length" tone="warn">{{ $t('c.catalog.impact.overridden', { parts: outcome.overridden.join(', ') }) }}</UiNotice>
   </div>
