@@ -266,7 +266,11 @@ void model::happen(order_reserved const& e, instant at) {
   } else if (e.replaces) {
     begin_change(o, *e.replaces, at);
   } else {
-    demand(e.expires_at == at + limits_.hold_time, "a hold with another deadline");
+    auto deadline = at + limits_.hold_time;
+    for (auto const& t : e.tickets) {
+      deadline = std::min(deadline, railway_->departs(t.departure, std::to_underlying(t.from)));
+    }
+    demand(e.expires_at == deadline, "a hold with another deadline");
   }
   demand(orders_.emplace(e.order, std::move(o)).second, "order {} was made twice", e.order);
   if (!e.replaces) {

@@ -457,6 +457,15 @@ void model::on(order_granted const& e, instant at) {
   order.deposit = 0;
 }
 
+void model::on(payment_captured const& e, instant at) {
+  auto& order = now_.orders.at(e.order);
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const ride = now_.rides()({e.order, static_cast<std::uint8_t>(i)});
+    demand(!ride.runs || at < ride.departs, "{} is paid after its train has left", e.order);
+  }
+  order.is_paid = true;
+}
+
 void model::on(order_affected const& e, instant) {
   auto& order = now_.orders.at(e.order);
   order.schedule_notices += e.notifies && e.change == order_change::schedule_changed ? 1 : 0;

@@ -154,7 +154,7 @@ class model {
   void on(order_reserved const&, instant);
   void on(order_cancelled const& e, instant) { end_order(e.order); }
   void on(order_expired const& e, instant) { end_order(e.order); }
-  void on(payment_captured const& e, instant) { now_.orders.at(e.order).is_paid = true; }
+  void on(payment_captured const&, instant);
   void on(payment_begun const& e, instant) { now_.orders.at(e.order).open_payment = e; }
   void on(payment_received const&, instant);
   void on(tickets_refunded const&, instant);

@@ -272,8 +272,10 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(order_affected const& e) {
-    // It only frees tickets, such as the rest of a journey. The cause has its own entry.
-    if ((e.change == order_change::connection_missed || e.is_lasting) && e.tickets.empty()) {
+    // It only frees tickets, such as the rest of a journey, or shortens a hold. The cause has its
+    // own entry.
+    if ((e.change == order_change::connection_missed || e.is_lasting || e.pay_by != instant{}) &&
+        e.tickets.empty()) {
       return;
     }
     // A change of extras only passes a right on to its new tickets.

@@ -224,7 +224,7 @@ std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
     }
     auto const version = version_of(seats, option);
     auto const is_sold = option.not_before <= places.now &&
-                         !option.has_left(places.rules.schedule, seats, places.now);
+                         !option.has_left(places.rules.schedule, seats, places.closed_until());
     if (!is_sold || option.refused_at == version + 1 || option.is_broken(live)) {
       continue;
     }
@@ -247,7 +247,8 @@ std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
     auto const is_exact = option.legs.size() == 1 && !option.is_longer();
     auto const is_open =
         option.not_before <= places.now && option.is_in_time(places.rules.schedule, seats, wish) &&
-        !option.has_left(places.rules.schedule, seats, places.now + limits.cut_offs.front());
+        !option.has_left(places.rules.schedule, seats,
+                         std::max(places.now + limits.cut_offs.front(), places.closed_until()));
     auto const asked = wish_request{.departure = way.departure,
                                     .from = way.from,
                                     .to = way.to,

@@ -76,7 +76,8 @@ class option_search {
 
  private:
   bool has_left(direct_journey const& way) const {
-    return published_leg(schedule_, seats_, way).has_left(now_);
+    return published_leg(schedule_, seats_, way)
+        .has_left(now_ + sales_cut_off(limits_, sales_channel::web));
   }
 
   instant opening_of(direct_journey const& way) const {

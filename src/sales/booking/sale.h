@@ -23,9 +23,11 @@ inline sale sale_of(catalog_snapshot const& catalog) {
 }
 
 // For what the operator does on its own, such as a move to another train. No channel's products or
-// quotas apply to that, so the shop stands for all.
+// quotas apply to that, so the shop stands for all, without its cut-off.
 inline point_of_sale operator_sale(sale const& s, instant now) {
-  return {s.rules, {sales_channel::web, now}};
+  auto at = point_of_sale{s.rules, {sales_channel::web, now}};
+  at.cut_off = {};
+  return at;
 }
 
 // What a command leads to.

@@ -100,7 +100,7 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
     {"unknown_payout", 404, "没有这笔退款", "Refund payment not found"},
     {"already_checked_in", 409, "该车票已检票", "This ticket has already been used"},
     {"check_in_closed", 409, "当前不在检票时间内", "Check-in is not open for this ticket"},
-    {"sales_closed", 409, "该班次已暂停售票",
+    {"sales_closed", 409, "该班次已停止售票，请选择其他班次",
      "Ticket sales for this departure are closed. Choose another departure"},
     {"catalog_outdated", 409, "当前生效的版本已变化，请检查后重试",
      "Another catalog version has been activated. Review the change and try again"},

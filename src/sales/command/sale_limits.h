@@ -104,6 +104,7 @@ struct sale_limits {
   name_change_rule name_changes = name_change_rule::staff;
   seconds name_change_cut_off{};  // before a passenger's first departure
   seconds reminder{};             // before a journey begins; 0: none
+  seconds web_cut_off{};          // web sales end this long before a departure
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

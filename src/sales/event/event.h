@@ -648,6 +648,8 @@ struct order_affected {
   // `fee_free` cannot be travelled. They are refunded when the departure closes, unless their buyer
   // has chosen by then.
   bool is_kept = false;
+  // The earlier deadline of an unpaid order whose departure has moved forward. Zero: unchanged.
+  instant pay_by{};
   friend bool operator==(order_affected const&, order_affected const&) = default;
 };
 

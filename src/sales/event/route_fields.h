@@ -93,7 +93,8 @@ void list_fields(auto const& codec, is<order_affected> auto& v) {
         text<w::kTicketsFieldNumber>(v.tickets), text<w::kFeeFreeFieldNumber>(v.fee_free),
         varint<w::kNotifiesFieldNumber>(v.notifies), varint<w::kDelaySFieldNumber>(v.delay),
         if_present<w::kAlternativeFieldNumber>(v.alternative),
-        varint<w::kLastingFieldNumber>(v.is_lasting), varint<w::kKeptFieldNumber>(v.is_kept));
+        varint<w::kLastingFieldNumber>(v.is_lasting), varint<w::kKeptFieldNumber>(v.is_kept),
+        varint<w::kPayByMsFieldNumber>(v.pay_by));
 }
 
 void list_fields(auto const& codec, is<catalog_followed> auto& /*v*/) {

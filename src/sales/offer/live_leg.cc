@@ -52,13 +52,16 @@ direct_journey journey_on(timetable const& schedule,
           .arrives = schedule.arrives_at(train, id.day, stops.to)};
 }
 
-result<void> check_sale_period(point_of_sale const& at,
-                               live_leg const& leg,
-                               leg_field field,
-                               seconds grace) {
+instant moved_hold_deadline(sale_limits const& limits, instant deadline, instant was, instant is) {
+  auto const margin = std::min<milliseconds>(was - deadline, limits.web_cut_off);
+  return std::min(deadline, is - margin);
+}
+
+result<void> check_sale_period(point_of_sale const& at, live_leg const& leg, leg_field field) {
   auto const days_ahead = leg.travel_day - at.today;
   auto const& limits = at.rules.limits;
-  auto const has_left = leg.has_left(at.now - grace);
+  auto const has_ended = sales_end(at, leg) <= at.now;
+  auto const has_left = has_ended && leg.has_left(at.now);
   // A service timed in a zone west of the operator's may still be to come on an earlier date.
   if (days_ahead < 0 && has_left) return refuse(refusal_code::past_date, field("departure_id"));
   if (days_ahead >= limits.presale_days) {
@@ -69,6 +72,7 @@ result<void> check_sale_period(point_of_sale const& at,
     return refuse(refusal_code::not_on_sale_yet, field("departure_id"));
   }
   if (has_left) return refuse(refusal_code::departed, field("departure_id"));
+  if (has_ended) return refuse(refusal_code::sales_closed, field("departure_id"));
   return {};
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <optional>
+#include <ranges>
 
 #include "catalog/timetable/search.h"
 #include "platform/base/result.h"
@@ -40,12 +42,23 @@ struct live_leg {
 direct_journey journey_on(timetable const&, service const&, departure_id, stretch);
 live_leg live_leg_of(service const&, direct_journey const&, departure_state const&);
 
-// Refusals: past_date, not_on_sale, not_on_sale_yet, departed. Selling ends `grace` after the
-// expected time.
-result<void> check_sale_period(point_of_sale const&,
-                               live_leg const&,
-                               leg_field = {},
-                               seconds grace = {});
+inline instant sales_end(point_of_sale const& at, live_leg const& leg) {
+  return leg.departs() - at.cut_off;
+}
+
+// When a hold of these legs that is made now ends: after the time to pay, or with their sales.
+instant hold_deadline(point_of_sale const& at, std::ranges::range auto const& legs) {
+  auto deadline = at.now + at.rules.limits.hold_time;
+  for (live_leg const& leg : legs) deadline = std::min(deadline, sales_end(at, leg));
+  return deadline;
+}
+
+// The deadline of a hold whose leg was to depart at `was`, and now departs at `is`. The hold's
+// channel is not stored, but only a deadline that was ahead of the web's cut-off has to stay so.
+instant moved_hold_deadline(sale_limits const&, instant deadline, instant was, instant is);
+
+// Refusals: past_date, not_on_sale, not_on_sale_yet, departed, sales_closed.
+result<void> check_sale_period(point_of_sale const&, live_leg const&, leg_field = {});
 // Refusals: departure_cancelled, sales_closed, not_served.
 result<void> check_runs(live_leg const&, leg_field = {});
 // Both of the above.

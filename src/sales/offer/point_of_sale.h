@@ -18,13 +18,25 @@ struct sale_context {
   instant now;
 };
 
+// How long before a departure the channel stops selling it.
+inline seconds sales_cut_off(sale_limits const& limits, sales_channel channel) {
+  return channel == sales_channel::web ? limits.web_cut_off : seconds{};
+}
+
 // The catalog as one channel sells it at one moment. The rules outlive it.
 struct point_of_sale : sale_context {
   point_of_sale(selling_rules const& in_force, sale_context context)
-      : sale_context{context}, rules{in_force}, today{in_force.schedule.today(context.now)} {}
+      : sale_context{context},
+        rules{in_force},
+        today{in_force.schedule.today(context.now)},
+        cut_off{sales_cut_off(in_force.limits, context.channel)} {}
+
+  // What departs by this time is no longer sold.
+  instant closed_until() const { return now + cut_off; }
 
   selling_rules const& rules;
   service_day today;
+  seconds cut_off;  // negative for the crew, who also sell after the departure
 };
 
 // As products, quotas and the API name them.

@@ -265,6 +265,7 @@ void order_fold::on(instant, departure_revised const& e) {
 
 void order_fold::on(instant at, order_affected const& e) {
   auto& order = known(e.order);
+  if (e.pay_by != instant{}) order.expires_at = e.pay_by;
   auto const fee_free = ticket_mask(e.fee_free);
   auto const offered = e.alternative ? ticket_mask(e.tickets) : ticket_mask{};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {

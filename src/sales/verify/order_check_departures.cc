@@ -123,6 +123,11 @@ void order_check::affected(order_affected const& e, seat_check& seats, findings&
     o->fee_free.add(ticket);
     if (e.is_kept) seats.keep({e.order, ticket});
   }
+  if (e.pay_by != instant{}) {
+    out.demand(o->status == order_status::reserved && e.pay_by < o->expires_at,
+               "hold_not_shortened", name);
+    o->expires_at = e.pay_by;
+  }
   if (e.is_lasting || e.is_kept) o->outlasts_check_in |= o->checked_in & ticket_mask(e.fee_free);
 }
 

@@ -7,6 +7,7 @@
 #include "catalog/timetable/timetable.h"
 #include "sales/command/sale_limits.h"
 #include "sales/inventory/availability.h"
+#include "sales/offer/point_of_sale.h"
 #include "sales/offer/sale_start.h"
 #include "sales/quota/quota_policies.h"
 #include "server/common/search_answers.h"
@@ -21,9 +22,9 @@ struct dated_answer {
   quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
   instant now{};
 
-  // The answer without its body. Calls say(way, run, counts, opens) for each journey that has not
-  // begun, counting its delay; `counts` are null where nobody ever held from the departure, `opens`
-  // is when it goes on sale, nothing where it is.
+  // The answer without its body. Calls say(way, run, counts, opens) for each journey whose web
+  // sales have not ended, counting its delay; `counts` are null where nobody ever held from the
+  // departure, `opens` is when it goes on sale, nothing where it is.
   template <typename Say>
   search_answer over(std::vector<direct_journey> const& ways, Say say) const {
     auto const today = schedule.today(now);
@@ -37,16 +38,16 @@ struct dated_answer {
       auto const& run = *schedule.find(way.departure.service);
       auto const* const counts = seats.find(way.departure);
       auto const version = counts != nullptr ? counts->version() : 0;
-      auto leaves = way.departs;
-      if (auto const delay = announced_delay(seats, way);
-          way.departs <= now || delay < seconds{0}) {
+      auto const ends = way.departs - sales_cut_off(limits, sales_channel::web);
+      auto leaves = ends;
+      if (auto const delay = announced_delay(seats, way); ends <= now || delay < seconds{0}) {
         answer.overdue.push_back({way, delay});
         leaves += delay;
         if (leaves <= now) {
           answer.from = std::max(answer.from, leaves);
           continue;
         }
-        if (way.departs <= now) answer.from = std::max(answer.from, way.departs);
+        if (ends <= now) answer.from = std::max(answer.from, ends);
       }
       auto const opens = start(run, way.departure, way.from);
       answer.until = std::min(answer.until, std::min(leaves, opens.value_or(leaves)));

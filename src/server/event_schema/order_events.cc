@@ -304,13 +304,15 @@ void event_writer::operator()(check_in_undone const& e) const {
 }
 
 void event_writer::operator()(order_affected const& e) const {
-  out.add(e.order, "affected",
-          {{"change", enum_entry(kChangeNames, e.change)},
-           {"tickets", ticket_numbers(e.tickets)},
-           {"fee_free_tickets", ticket_numbers(e.fee_free)},
-           {"delay_seconds", e.delay.count()},
-           {"alternative",
-            e.alternative ? boost::json::value(leg_json(*e.alternative)) : boost::json::value()}});
+  auto data = boost::json::object{
+      {"change", enum_entry(kChangeNames, e.change)},
+      {"tickets", ticket_numbers(e.tickets)},
+      {"fee_free_tickets", ticket_numbers(e.fee_free)},
+      {"delay_seconds", e.delay.count()},
+      {"alternative",
+       e.alternative ? boost::json::value(leg_json(*e.alternative)) : boost::json::value()}};
+  if (e.pay_by != instant{}) data["expires_at"] = to_rfc3339_utc(e.pay_by);
+  out.add(e.order, "affected", std::move(data));
 }
 
 void event_writer::add_order_updates(departure_restocked const& e) const {

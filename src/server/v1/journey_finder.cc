@@ -12,8 +12,8 @@ namespace chepiao::api::v1 {
 journey_finder::journey_finder(public_context const& c, journey_wish const& criteria, instant now)
     : context_{c},
       criteria_{criteria},
-      not_before_{std::max(criteria.not_before, now + milliseconds{1})},
       observer_{c, criteria, now},
+      not_before_{std::max(criteria.not_before, closed_until() + milliseconds{1})},
       fares_{observer_.places},
       offsets_{c.schedule} {}
 
@@ -23,7 +23,8 @@ std::vector<planned_journey> journey_finder::still_to_leave(
   out.reserve(trains.size());
   observed_.reserve(trains.size());
   for (auto const& leg : trains) {
-    if (observed_.emplace_back(observer_.observe(leg, false)).expected_departure() > now()) {
+    auto const& seen = observed_.emplace_back(observer_.observe(leg, false));
+    if (seen.expected_departure() > closed_until()) {
       out.push_back({.legs = {leg}});
     }
   }
@@ -142,9 +143,9 @@ std::chrono::minutes journey_finder::local_time(direct_journey const& leg,
                                                   std::chrono::days{day.days});
 }
 
-// Until its scheduled time has passed, a late train may still leave on time.
+// Until sales end by its scheduled time, a late train may still leave on time.
 instant journey_finder::last_boarding(direct_journey const& leg, seconds delay) const {
-  return leg.departs + (leg.departs > now() ? std::min(delay, seconds{0}) : delay);
+  return leg.departs + (leg.departs > closed_until() ? std::min(delay, seconds{0}) : delay);
 }
 
 bool journey_finder::can_be_caught(observed_leg const& seen) const {

@@ -26,7 +26,7 @@ class journey_finder {
   journey_finder(journey_finder const&) = delete;
   journey_finder& operator=(journey_finder const&) = delete;
 
-  // Those of these trains that have not left, whatever the criteria.
+  // Those of these trains whose sales have not ended, whatever the criteria.
   std::vector<planned_journey> still_to_leave(std::vector<direct_journey> const&);
   // Every direct train, in order of departure.
   std::vector<planned_journey> direct(service_day, bool needs_seats);
@@ -62,6 +62,7 @@ class journey_finder {
   };
   using candidates = std::vector<candidate const*>;  // in searched_
 
+  instant closed_until() const { return observer_.places.closed_until(); }
   candidates gather(service_day, method, bool needs_seats);
   searched_day direct_leaving_on(service_day, bool needs_seats) const;
   searched_day planned_leaving_on(service_day, bool needs_seats) const;
@@ -73,8 +74,8 @@ class journey_finder {
 
   public_context const& context_;
   journey_wish const& criteria_;
-  instant not_before_;
   leg_observer observer_;
+  instant not_before_;
   fare_lister fares_;
   local_offsets offsets_;
   std::map<std::tuple<service_day, method, bool>, searched_day> searched_;

@@ -147,7 +147,8 @@ instant leg_observer::valid_until(std::vector<observed_leg> const& observed) con
   for (auto const& each : observed) {
     auto const& leg = each.leg;
     end_by(leg.departs);
-    end_by(each.expected_departure());
+    end_by(leg.departs - places.cut_off);
+    end_by(each.expected_departure() - places.cut_off);
     // Searches give up on a train that is overdue by many hours.
     if (leg.departs <= now && each.expected_departure() > now) {
       end_by(leg.departs + std::chrono::ceil<std::chrono::hours>(now - leg.departs) +

@@ -672,7 +672,8 @@ order_affected take(wire::OrderAffected const& in) {
           .delay = seconds{in.delay_s()},
           .alternative = take_leg(in.has_alternative(), in.alternative()),
           .is_lasting = narrow<bool>(in.lasting()),
-          .is_kept = narrow<bool>(in.kept())};
+          .is_kept = narrow<bool>(in.kept()),
+          .pay_by = from_ms(in.pay_by_ms())};
 }
 
 event take(departure_id departure, wire::SeatsBlocked const& in) {

@@ -423,6 +423,7 @@ struct put_event {
     to->set_delay_s(in.delay.count());
     to->set_lasting(in.is_lasting ? 1 : 0);
     to->set_kept(in.is_kept ? 1 : 0);
+    to->set_pay_by_ms(in.pay_by.time_since_epoch().count());
     if (in.alternative) {
       put(to->mutable_alternative(), *in.alternative);
     }

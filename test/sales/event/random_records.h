@@ -21,8 +21,7 @@ class random_events {
       one = {.at = moment(), .identity = {}, .result = {}, .events = {}};
       if (chance_.below(3) != 0) {
         one.identity = command_identity{{any<digest128>()}, any<digest128>()};
-        one.result =
-            recorded_result{order(), static_cast<order_status>(chance_.below(8)), mask()};
+        one.result = recorded_result{order(), static_cast<order_status>(chance_.below(8)), mask()};
       }
       one.events.resize(chance_.below(5));
       for (auto& happened : one.events) {
@@ -413,7 +412,7 @@ class random_events {
                               indices(), indices(),
                               flag(),    span(),
                               leg(),     flag(),
-                              flag()};
+                              flag(),    moment()};
       case 37:
         return promo_code();
       case 38:

@@ -1,3 +1,4 @@
+#include <array>
 #include <chrono>
 
 #include "test/sales/offer/offer_fixture.h"
@@ -16,7 +17,42 @@ TEST_F(live_legs, are_on_sale_until_they_leave) {
   EXPECT_EQ(told(check_on_sale(at(), ride)), "ok");
   clock.advance(1ms);
   EXPECT_EQ(told(check_on_sale(at(), ride, {1})), "departed legs[1].departure_id");
-  EXPECT_EQ(told(check_sale_period(at(), ride, {}, 1min)), "ok");
+  auto crew = at(sales_channel::counter);
+  crew.cut_off = -1min;
+  EXPECT_EQ(told(check_sale_period(crew, ride)), "ok");
+}
+
+TEST_F(live_legs, leave_the_web_at_its_cut_off_and_stay_at_the_counter) {
+  rules.limits.web_cut_off = 15min;
+  auto const ride = leg(0, 0, 2, kToday);
+  clock.set(ride.departs() - 15min - 1ms);
+  EXPECT_EQ(told(check_on_sale(at(), ride)), "ok");
+  clock.advance(1ms);
+  EXPECT_EQ(told(check_on_sale(at(), ride)), "sales_closed departure_id");
+  EXPECT_EQ(told(check_on_sale(at(sales_channel::counter), ride)), "ok");
+  EXPECT_EQ(told(check_on_sale(at(sales_channel::agency), ride)), "ok");
+}
+
+TEST_F(live_legs, are_held_until_the_first_of_their_sales_ends) {
+  rules.limits.web_cut_off = 15min;
+  auto const legs = std::array{leg(1, 0, 2, kToday), leg(0, 0, 2, kToday)};
+  auto const departs = legs.back().departs();
+  clock.set(departs - 18min);
+  EXPECT_EQ(hold_deadline(at(), legs), departs - 15min);
+  EXPECT_EQ(hold_deadline(at(sales_channel::counter), legs), departs - 8min);
+}
+
+TEST_F(live_legs, take_their_holds_along_when_they_move_forward) {
+  rules.limits.web_cut_off = 15min;
+  auto const was = leg(0, 0, 2, kToday).departs();
+  auto const moved = [&](instant deadline, seconds by) {
+    return moved_hold_deadline(rules.limits, deadline, was, was + by);
+  };
+  EXPECT_EQ(moved(was - 20min, -10min), was - 25min);
+  EXPECT_EQ(moved(was - 30min, -10min), was - 30min);
+  EXPECT_EQ(moved(was - 15min, 10min), was - 15min);
+  EXPECT_EQ(moved(was, -2min), was - 2min) << "a clerk's";
+  EXPECT_EQ(moved(was + 8min, -2min), was + 6min) << "a driver's";
 }
 
 TEST_F(live_legs, leave_at_the_time_that_is_expected_at_their_own_stop) {

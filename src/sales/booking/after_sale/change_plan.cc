@@ -85,7 +85,7 @@ class change_planner {
                       field_of(i), tickets));
     }
     TRY(check_children_left(book_, sale_.rules, {given_back_, tickets}));
-    plan_.pay_by = std::min(now_ + sale_.rules.limits.hold_time, fresh_.departs);
+    plan_.pay_by = std::min(hold_deadline(at_, plan_.places), fresh_.departs);
     for (auto const& one : old_) {
       plan_.cost.lines.push_back({.tickets = mask_in(one.live, plan_.replaces.order),
                                   .price = one.terms.price,

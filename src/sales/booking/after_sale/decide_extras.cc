@@ -65,7 +65,6 @@ class extras_planner {
   result<extras_plan> plan(ticket_mask mask) {
     plan_.replaces = {.order = old_.order, .tickets = ticket_indices(mask), .keeps_places = true};
     plan_.credit = book_.worth(plan_.replaces.parts());
-    plan_.pay_by = now_ + sale_.rules.limits.hold_time;
     auto& cost = plan_.cost;
     cost.order = old_.order;
     cost.money = old_.money;
@@ -78,6 +77,7 @@ class extras_planner {
     }
     if (is_unchanged && !request_.infant) return refuse(refusal_code::extras_unchanged, "tickets");
     if (!request_.part_of_journey) TRY(check_whole_journeys());
+    plan_.pay_by = hold_deadline(at_, places_);
     cost.promo = promo_use_of(cost.tickets);
     TRY(check_capacity(book_, sale_.rules, cost.tickets, plan_.replaces.parts()));
     if (request_.infant) TRY(add_infant(*request_.infant));

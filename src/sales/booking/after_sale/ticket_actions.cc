@@ -114,7 +114,8 @@ class action_finder {
         .standard =
             standard_fare(prices_.at(), place, place.stops, old.who).value_or(fare_answer{})};
     auto const fee = seat_fee_due(book_, prices_.at(), id_, ride);
-    return ticket_action{.fee = fee ? fee->price : minor_units{}, .until = place.departs()};
+    return ticket_action{.fee = fee ? fee->price : minor_units{},
+                         .until = sales_end(prices_.at(), place)};
   }
 
   result<ticket_action> extras() const {
@@ -130,7 +131,7 @@ class action_finder {
         std::ranges::none_of(sale_.rules.products->products, is_to_be_had)) {
       return refuse(refusal_code::product_not_offered);
     }
-    return ticket_action{.until = place.departs()};
+    return ticket_action{.until = sales_end(prices_.at(), place)};
   }
 
   book const& book_;

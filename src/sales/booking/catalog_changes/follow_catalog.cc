@@ -7,6 +7,7 @@
 #include "catalog/timetable/position.h"
 #include "sales/booking/catalog_changes/departure_plan.h"
 #include "sales/booking/disruptions/replacements.h"
+#include "sales/booking/orders/shortened_holds.h"
 
 namespace chepiao {
 namespace {
@@ -85,6 +86,17 @@ std::vector<departure_id> replacements_for(
   return out;
 }
 
+std::vector<order_affected> holds_under(
+    book const& b, sale const& s, departure_row const& row, new_course const& course, instant now) {
+  auto const status = followed_status(row, course);
+  auto const departs = [&](ticket_row const& t) {
+    return course.follow(*row.route.run, {t.from, t.to}).transform([&](stretch stops) {
+      return course.leg(stops).from.at + status.delay_at(stops.from);
+    });
+  };
+  return shortened_holds(b, s, row, order_change::schedule_changed, departs, now);
+}
+
 event departure_event(departure_row const& row,
                       departure_plan& planned,
                       std::vector<departure_id> replacements) {
@@ -120,6 +132,10 @@ outcome follow_next(book const& b,
   auto out = outcome{};
   for (auto const& changed : remaining) {
     if (auto planned = planner.plan(changed)) {
+      if (planned->course) {
+        std::ranges::move(holds_under(b, s, *b.find(changed.id), *planned->course, now),
+                          std::back_inserter(planned->notices));
+      }
       out.events.push_back(departure_event(*b.find(changed.id), *planned,
                                            replacements_for(b, s, changed.id, *planned, now)));
       std::ranges::move(planned->notices, std::back_inserter(out.events));

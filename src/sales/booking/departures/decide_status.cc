@@ -6,7 +6,9 @@
 
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/status_notices.h"
+#include "sales/booking/orders/shortened_holds.h"
 #include "sales/booking/state/announcement.h"
+#include "sales/booking/state/recorded_route.h"
 #include "sales/booking/waitlist/waitlist_change.h"
 
 namespace chepiao {
@@ -26,6 +28,13 @@ outcome status_outcome(book const& b,
                                       : std::vector<order_affected>{};
   if (there.row != nullptr) {
     std::ranges::move(waitlist_notices(b, *there.row, next, now), std::back_inserter(notices));
+  }
+  if (there.row != nullptr && next.delays_s != there.status().delays_s) {
+    auto const departs = [&](ticket_row const& t) {
+      return std::optional{recorded_departure(*there.row, t.from) + next.delay_at(t.from)};
+    };
+    std::ranges::move(shortened_holds(b, s, *there.row, order_change::delayed, departs, now),
+                      std::back_inserter(notices));
   }
   auto out = outcome{.events = std::move(there.opening), .answer = {}};
   out.events.emplace_back(departure_status_set{.departure = id, .status = std::move(next)});

@@ -12,7 +12,7 @@ std::optional<leg_place> place_with_seats(
   auto const coaches =
       formation_run(schedule, *schedule.find(way.departure.service), b.find(way.departure));
   if (!coaches) return std::nullopt;
-  auto const at = operator_sale(s, now);
+  auto const at = point_of_sale{s.rules, {sales_channel::web, now}};  // the buyer books it
   for (auto const& of : schedule.formations[*coaches].classes) {
     auto const place = check_leg(b, at, way.departure, {way.from, way.to}, of.place_class, {});
     if (!place) continue;

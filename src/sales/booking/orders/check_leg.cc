@@ -73,7 +73,6 @@ result<leg_place> check_leg(book const& b,
                             stretch stops,
                             place_class_id wanted,
                             leg_field field,
-                            seconds grace,
                             presale_rule presale) {
   auto const& schedule = at.rules.schedule;
   auto const now = at.now;
@@ -91,8 +90,8 @@ result<leg_place> check_leg(book const& b,
   auto const way = journey_on(schedule, *train, id, stops);
   auto leg = live_leg_of(*train, way, state_of(opened));
   if (presale == presale_rule::applies) {
-    TRY(check_sale_period(at, leg, field, grace));
-  } else if (leg.has_left(now - grace)) {
+    TRY(check_sale_period(at, leg, field));
+  } else if (leg.has_left(now)) {
     return refuse(refusal_code::departed, field("departure_id"));
   }
   auto const is_stale =

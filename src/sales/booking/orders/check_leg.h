@@ -42,15 +42,13 @@ enum class presale_rule : std::uint8_t { applies, ignored };
 // Could seats of this class be sold there? Refusals, in this order: unknown_departure,
 // not_served, past_date, not_on_sale, not_on_sale_yet, departed, unknown_class; then
 // departure_cancelled, sales_closed, and not_on_sale when the departure keeps another run than the
-// timetable's. An opened departure that is returned has stock. Selling ends `grace` after the
-// expected time at the stop.
+// timetable's. An opened departure that is returned has stock.
 result<leg_place> check_leg(book const&,
                             point_of_sale const&,
                             departure_id,
                             stretch,
                             place_class_id,
                             leg_field,
-                            seconds grace = {},
                             presale_rule = presale_rule::applies);
 
 }  // namespace chepiao

@@ -38,17 +38,23 @@ bool overlap(leg_place const& a, leg_place const& b) {
   return a.scheduled.departs < b.scheduled.arrives && b.scheduled.departs < a.scheduled.arrives;
 }
 
+point_of_sale seller_of(sale const& s, hold_seats const& asked, instant now) {
+  auto at = point_of_sale{s.rules, {asked.channel, now}};
+  if (asked.on_board) {
+    // Never beyond the departure's closing, after which its sold seats are forgotten.
+    auto const longest = s.rules.limits.close_after;
+    at.cut_off = -(asked.has_boarded ? longest : std::min(kOnBoardGrace, longest));
+  }
+  return at;
+}
+
 result<leg_places> check_legs(book const& b, point_of_sale const& at, hold_seats const& asked) {
   auto places = leg_places{};
   places.reserve(asked.legs.size());
-  // Never beyond the departure's closing, after which its sold seats are forgotten.
-  auto const longest = at.rules.limits.close_after;
-  auto const on_board_grace = asked.has_boarded ? longest : std::min(kOnBoardGrace, longest);
-  auto const grace = asked.on_board ? on_board_grace : seconds{};
   for (auto i = std::size_t{0}; i < asked.legs.size(); ++i) {
     auto const& leg = asked.legs[i];
-    places.push_back(TRY(
-        check_leg(b, at, leg.departure, {leg.from, leg.to}, leg.place_class, leg_field{i}, grace)));
+    places.push_back(
+        TRY(check_leg(b, at, leg.departure, {leg.from, leg.to}, leg.place_class, leg_field{i})));
   }
   for (auto i = std::size_t{1}; i < places.size(); ++i) {
     for (auto j = std::size_t{0}; j < i; ++j) {
@@ -151,7 +157,7 @@ result<outcome> hold(
     book const& b, sale const& s, hold_seats const& asked, instant now, purpose what_for) {
   if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
   auto const party = TRY(check_party(b, s.rules, asked));
-  auto const at = point_of_sale{s.rules, {asked.channel, now}};
+  auto const at = seller_of(s, asked, now);
   auto const places = TRY(check_legs(b, at, asked));
   TRY(check_order_connects(s.rules, places, asked.channel));
   if (what_for == purpose::order) {
@@ -168,7 +174,7 @@ result<outcome> hold(
   auto reserved = order_reserved{.order = asked.order,
                                  .account = asked.account,
                                  .money = s.rules.schedule.money,
-                                 .expires_at = now + s.rules.limits.hold_time,
+                                 .expires_at = hold_deadline(at, places),
                                  .tickets = {},
                                  .channel = asked.channel,
                                  .admitted = asked.admitted,
@@ -233,7 +239,7 @@ result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, inst
     return refuse(refusal_code::invalid_field, "passengers");
   }
   auto const party = TRY(check_party(b, s.rules, asked));
-  auto const places = TRY(check_legs(b, {s.rules, {asked.channel, now}}, asked));
+  auto const places = TRY(check_legs(b, seller_of(s, asked, now), asked));
   TRY(check_company(b, s, asked.account, party, places, std::nullopt));
   return outcome{.events = {order_cancelled{.order = old.order},
                             order_reserved{.order = asked.order,

@@ -74,8 +74,8 @@ result<opening_seat> opening_leg(book const& b,
                                  opening_ticket const& ticket) {
   auto const stops = current_stretch(at.rules.schedule, ticket.departure, {ticket.from, ticket.to},
                                      ticket.stations);
-  auto place = TRY(
-      check_leg(b, at, ticket.departure, stops, ticket.place_class, {}, {}, presale_rule::ignored));
+  auto place =
+      TRY(check_leg(b, at, ticket.departure, stops, ticket.place_class, {}, presale_rule::ignored));
   return opening_seat{.place = place, .name = {}};
 }
 

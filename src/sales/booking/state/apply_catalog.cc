@@ -170,6 +170,12 @@ void book::apply(order_affected const& e, instant) {
   if (e.notifies && catalog_.is_following) {
     catalog_.notified.insert(slot);
   }
+  if (e.pay_by != instant{}) {
+    CHECK(o.status == order_status::reserved && e.pay_by < o.expires_at());
+    orders_[slot].set_times(o.created_at(), e.pay_by);
+    unpaid_.add({e.pay_by, slot});
+    unpaid_.settle([this](auto const& each) { return holds(each); });
+  }
   auto const alternative =
       e.alternative ? std::make_shared<leg_facts const>(*e.alternative) : nullptr;
   for (auto const index : e.tickets) {

@@ -25,7 +25,7 @@ class hold_queue {
     if (in_order_.empty() || !(e < in_order_.back())) {
       in_order_.push_back(e);
     } else {
-      early_.insert(e);  // the time to pay was shortened meanwhile
+      early_.insert(e);  // its sales end soon, or the time to pay was shortened meanwhile
     }
   }
 
@@ -55,6 +55,7 @@ class hold_queue {
   void visit_due(instant now, Holds const& holds, Visit const& visit) const {
     auto early = early_.begin();
     auto in_order = in_order_.begin();
+    entry const* previous = nullptr;
     for (;;) {
       auto const take_early =
           early != early_.end() && (in_order == in_order_.end() || *early < *in_order);
@@ -65,7 +66,10 @@ class hold_queue {
       if (next.expires_at > now) {
         return;
       }
-      if (holds(next) && !visit(next.order)) {
+      // Holds that end with the same departure may have had the same slot, one after the other.
+      auto const is_repeat = previous != nullptr && *previous == next;
+      previous = &next;
+      if (!is_repeat && holds(next) && !visit(next.order)) {
         return;
       }
     }

@@ -123,7 +123,8 @@ result<checked_wish> check_wish(book const& b,
                                 leg_field field) {
   auto const place =
       TRY(check_leg(b, at, wanted.departure, {wanted.from, wanted.to}, wanted.place_class, field));
-  auto const closes_at = TRY(end_of(until, place.departs(), at.rules.limits.waitlist));
+  auto const closes_at =
+      std::min(TRY(end_of(until, place.departs(), at.rules.limits.waitlist)), sales_end(at, place));
   if (closes_at <= at.now) return refuse(refusal_code::waitlist_closed, field("departure_id"));
   if (seats_needed(people.members) > place.seats->seats.size()) {
     return refuse(refusal_code::too_many_passengers, field("class"));

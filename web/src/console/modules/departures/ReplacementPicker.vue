@@ -27,7 +27,7 @@ const offered = useResource(
     // In the evening, the next departure may be after midnight.
     const first = store.clampDate(date.value)
     const days = new Set([first, store.clampDate(addDays(first || departure.date, 1))])
-    const found = await Promise.all([...days].map((day) => api.journeys({ from: departure.origin.station.code, to: departure.terminus.station.code, ...between, date: day }, signal)))
+    const found = await Promise.all([...days].map((day) => api.journeys({ from: departure.origin.station.code, to: departure.terminus.station.code, ...between, date: day, channel: 'counter' }, signal)))
     const free = found.flat().filter(({ classes }) => classes.some(({ available }) => available > 0))
     const usable = free.flatMap(({ legs }) => legs).filter((leg) => leg.departure_id !== departure.departure_id && isSold(leg))
     return usable.filter((leg, i) => usable.findIndex((other) => other.departure_id === leg.departure_id) === i)
