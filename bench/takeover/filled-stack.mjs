@@ -29,7 +29,7 @@ async function sell({ processes, program, folder, initialData }, { tickets, capa
 // One server brings the read models up to date, so that three nodes need not each do it.
 async function openShop({ processes, program, initialData, nextPort }) {
   const port = nextPort()
-  const server = processes.start('embedded', program, ['serve', '--data', initialData, '--listen', `127.0.0.1:${port}`, ...FLAGS])
+  const server = processes.start('embedded', program, ['serve', '--data', initialData, '--listen', `127.0.0.1:${port}`, '--metrics-public', ...FLAGS])
   await until('the embedded server', async () => (await statusOf(port, '/readyz')) === 200, { seconds: 600 })
   const client = new Client(port)
   const token = await client.signIn('buyer')

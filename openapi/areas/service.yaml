@@ -29,6 +29,7 @@ operations:
   getMetrics:
     route: GET /metrics
     summary: Get metrics in the Prometheus text format
+    description: Served on the address of `--metrics-listen`. Here it is not found, unless the server runs with `--metrics-public`.
     access: public
     responses:
       200: {description: Metrics., content: {text/plain: {schema: {type: string}}}}

@@ -64,7 +64,7 @@ export const setups = {
     before: writeGtfsFeed,
     async after(shell) {
       shell.write('mail-password', 'secret\n')
-      await shell.run('chepiao serve --data data --config mail.toml')
+      await shell.run('chepiao serve --data data --config mail.toml --metrics-public')
       await shell.run('curl -fsS http://127.0.0.1:8080/metrics | grep chepiao_letters_waiting')
     },
   },

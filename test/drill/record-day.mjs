@@ -34,7 +34,7 @@ const secondsSince = (start) => (performance.now() - start) / 1000
 // Unlike other drills' servers, it keeps protection and the trip-conflict check on.
 class ProtectedServer extends Server {
   arguments() {
-    return ['serve', '--data', this.data, '--listen', `127.0.0.1:${this.port}`, '--proxy', '127.0.0.1', '--sandbox', 'staging', '--log-level', 'warn', ...this.settings]
+    return ['serve', '--data', this.data, '--listen', `127.0.0.1:${this.port}`, '--proxy', '127.0.0.1', '--sandbox', 'staging', '--log-level', 'warn', ...this.metricsFlags, ...this.settings]
   }
 }
 

@@ -63,6 +63,7 @@ const onlyNode = ['--allow-no-standby', '--lease-seconds', '60', '--clock-skew-s
 export class Server {
   program = program
   launcher = [] // a command that execs the program, such as taskset
+  metricsFlags = ['--metrics-public']
   #stdout
   #stderr
 
@@ -73,7 +74,7 @@ export class Server {
   }
 
   arguments() {
-    return ['serve', '--data', this.data, '--listen', `127.0.0.1:${this.port}`, ...anybody, ...this.settings]
+    return ['serve', '--data', this.data, '--listen', `127.0.0.1:${this.port}`, ...anybody, ...this.metricsFlags, ...this.settings]
   }
 
   // The flags that name its data to `verify` and `backup`.

@@ -70,6 +70,7 @@ async function privateMetrics(check, client, port) {
 
 async function allOn(check, data, collector) {
   const server = new Server(data, '--log-format', 'json', '--log-requests', '--otlp', collector.url, '--metrics-listen', '127.0.0.1:0')
+  server.metricsFlags = []
   await server.start()
   const client = new Client(server.port)
   try {
@@ -96,12 +97,13 @@ async function allOn(check, data, collector) {
 
 async function allOff(check, data) {
   const server = new Server(data)
+  server.metricsFlags = []
   await server.start()
   const client = new Client(server.port)
   try {
     const response = await client.call('GET', '/api/v1/stations', { headers: { traceparent: `00-${TRACE}-${PARENT}-01` } })
     check('without these options nothing is traced', response.status === 200 && !response.headers.traceresponse)
-    check('/metrics is public', /^chepiao_disk_free_bytes \d/m.test((await client.call('GET', '/metrics')).text))
+    check('nobody gets /metrics, since a caller on this machine may be a proxy', (await client.call('GET', '/metrics')).status === 404)
     check('and the log is text', /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{3}Z info recovered/m.test(server.output), server.output)
   } finally {
     client.close()

@@ -25,7 +25,7 @@ export function metricsPage() {
   if (missing.length > 0) throw new Error(`the server did not report ${missing.join(', ')}`)
   return page(
     '# Metrics',
-    '`GET /metrics` returns these in the Prometheus text format. [Monitoring](../operations/monitoring-and-overload.md#alerts)\n' +
+    '`GET /metrics` on the address of `--metrics-listen` returns these in the Prometheus text format. [Monitoring](../operations/monitoring-and-overload.md#alerts)\n' +
       'has alert rules and dashboards for them. Some exist only in some set-ups:',
     table(
       ['metrics', 'reported'],

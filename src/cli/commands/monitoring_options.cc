@@ -64,8 +64,10 @@ void add_monitoring(CLI::App& command, monitoring_settings& settings) {
       ->capture_default_str();
   command
       .add_option("--metrics-listen", settings.metrics_listen,
-                  "HOST:PORT to serve /metrics on instead of the public listener")
+                  "private HOST:PORT to serve /metrics on, such as 127.0.0.1:9464")
       ->check(CLI::Validator{metrics_address_problem, ""});
+  command.add_flag("--metrics-public", settings.metrics_public,
+                   "serve /metrics to anybody who can reach the shop");
 }
 
 }  // namespace chepiao::app

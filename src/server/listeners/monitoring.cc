@@ -75,6 +75,7 @@ void set_up_log(serve_arguments const& arguments) {
 
 struct monitoring::impl {
   std::optional<listen_address> private_address;
+  bool are_metrics_public = false;
   std::vector<telemetry::metric_source> sources;
   system_rng random;
   outbound::system_resolver resolver;
@@ -86,6 +87,7 @@ struct monitoring::impl {
 monitoring::monitoring(serve_arguments const& arguments, std::string node)
     : impl_{std::make_unique<impl>()} {
   auto const& settings = arguments.monitoring;
+  impl_->are_metrics_public = settings.metrics_public;
   if (!settings.metrics_listen.empty()) {
     impl_->private_address = parse_listen_address(settings.metrics_listen);
   }
@@ -119,8 +121,9 @@ void monitoring::add_metrics(telemetry::metric_source source) {
 
 std::vector<http::route> monitoring::public_routes(std::vector<http::route> routes) {
   for (auto& route : routes) {
-    if (route.pattern == kMetricsPath && impl_->private_address) {
-      // Without a route, a browser would get the shop's page.
+    if (route.pattern == kMetricsPath && !impl_->are_metrics_public) {
+      // Not even for loopback, where a proxy need not say that it is one. Without a route, a
+      // browser would get the shop's page.
       route.handle = [](http::request const&, std::unique_ptr<http::responder> reply) {
         reply->respond(http::problem(refusal_code::not_found));
       };

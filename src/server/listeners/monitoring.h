@@ -28,7 +28,7 @@ class monitoring {
   void add_metrics(telemetry::metric_source);
 
   // Routes for a listener that clients or other nodes call: traced if any option asks for it, and
-  // with a /metrics that has the added metrics, or is not found with --metrics-listen.
+  // with a /metrics that is not found, or with --metrics-public has the added metrics.
   std::vector<http::route> public_routes(std::vector<http::route>);
 
   // The started listener of --metrics-listen, with /metrics and the health checks of these routes,

@@ -11,7 +11,8 @@ struct monitoring_settings {
   bool log_requests = false;
   std::string otlp = {};  // the collector's URL; empty: no export
   double otlp_sample = 1;
-  std::string metrics_listen = {};  // HOST:PORT; empty: /metrics is on the public listener
+  std::string metrics_listen = {};  // HOST:PORT; empty: no private listener
+  bool metrics_public = false;
 };
 
 }  // namespace chepiao::app

@@ -58,12 +58,12 @@ const pythonNames = () => execFileSync('python3', ['-B', fileURLToPath(new URL('
 // Event delivery has metrics only while it is switched on.
 export async function serveWithEvents(fixture) {
   const endpoints = await new EventEndpoints().start(fixture.scratch, ['crm'])
-  return fixture.serve(undefined, endpoints.flags())
+  return fixture.serve(undefined, ['--metrics-public', ...endpoints.flags()])
 }
 
 // From a server of its own that stops at once, because gRPC's timer threads spin while the clock is faked.
 async function namesWithGrpc(fixture) {
-  const server = await fixture.serve(undefined, ['--grpc', '127.0.0.1:0'])
+  const server = await fixture.serve(undefined, ['--metrics-public', '--grpc', '127.0.0.1:0'])
   const names = { grpc: await grpcNames(server), metrics: metricNames(await server.call(undefined, 'GET', '/metrics')) }
   await server.stop('SIGKILL')
   return names

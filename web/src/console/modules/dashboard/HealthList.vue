@@ -20,7 +20,6 @@ const rows = computed(() => {
 
 <template>
   <PageSection :heading="t('c.dashboard.health.heading')" flush>
-    <template #actions><a href="/metrics" class="link">{{ t('c.dashboard.health.metrics') }}</a></template>
     <StatusRows :rows="rows" />
   </PageSection>
 </template>

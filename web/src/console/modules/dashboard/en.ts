@@ -47,5 +47,5 @@ export default {
     question: 'Is it {system} now?',
     consequence: 'Sales resume, earlier departures are closed and expired records are deleted. This cannot be undone. You will have to sign in again.',
   },
-  health: { heading: 'System health', metrics: 'All metrics' },
+  health: { heading: 'System health' },
 } satisfies typeof zh

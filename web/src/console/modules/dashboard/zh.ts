@@ -45,5 +45,5 @@ export default {
     question: '现在是 {system} 吗？',
     consequence: '确认后将恢复售票、关闭此前的班次并删除过期记录，且无法撤销。您需要重新登录。',
   },
-  health: { heading: '系统状态', metrics: '全部指标' },
+  health: { heading: '系统状态' },
 }
