@@ -52,6 +52,7 @@ async function firstRun(check, server, agency) {
   agency.staff = (await agency.told('POST', '/api/v1/sessions', { username: 'owner', password })).token
   const office = await agency.told('PUT', `${admin}/offices/PEK099`, { name: '北京', kind: 'air' })
   check('an air office needs no station and no buyer', office.kind === 'air' && office.station === '' && office.buyer === '', JSON.stringify(office))
+  await agency.told('PUT', `${admin}/settings/members.outside_pnrs_allowed`, { value: 'true' })
   await agency.told('POST', `${admin}/members`, { username: 'agent', password, offices: ['PEK099'] })
   agency.user = (await agency.told('POST', '/api/v1/sessions', { username: 'agent', password })).token
   await agency.told('POST', `${admin}/prices`, { charged: 'on_success', tiers: [{ from: 0, fee: '1' }] })

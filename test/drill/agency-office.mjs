@@ -39,7 +39,8 @@ export class Agency {
     run('staff', 'appoint', 'publisher', '--role', 'clerk', '--data', this.server.data)
     this.buyer = await this.client.signIn('buyer')
     if (buyerBalance > 0) await this.told('PUT', '/api/v1/admin/balances/buyer', { balance: buyerBalance, was: 0 })
-    for (const [name, value] of Object.entries(settings)) await this.told('PUT', `${admin}/settings/${name}`, { value: String(value) })
+    // Drills make their PNRs up.
+    for (const [name, value] of Object.entries({ 'members.outside_pnrs_allowed': true, ...settings })) await this.told('PUT', `${admin}/settings/${name}`, { value: String(value) })
     await this.told('PUT', `${admin}/members/publisher`, { status: 'active' })
     await this.openOffice(office, 'publisher')
     for (const [type, fee] of Object.entries(fees)) {

@@ -60,6 +60,7 @@ export class Branches {
     await boss.ok('PUT', 'admin/balances/buyer', { balance: 10_000_000, was: 0 })
     await boss.ok('PUT', 'admin/agency/offices/AAA001', { name: 'Rail', station: 'AAA', buyer: 'buyer', scope: '/north' })
     await boss.ok('PUT', 'admin/agency/offices/PEK099', { name: 'Air', kind: 'air', scope: '/north' })
+    await boss.ok('PUT', 'admin/agency/settings/members.outside_pnrs_allowed', { value: 'true' })
     for (const name of ['owner', 'rival']) {
       await this.north.ok('POST', 'admin/agency/members', { username: name, password: 'drill-password-1', offices: ['AAA001', 'PEK099'] })
       await boss.ok('POST', `admin/agency/members/${name}/funds`, { kind: 'recharge', amount: '5000', remark: 'bank transfer' })

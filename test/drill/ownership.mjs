@@ -152,13 +152,15 @@ async function checkAirPnr(same, branches) {
   await branches.start()
   same('a reassigned one only to its new owner, also after a crash', [await extract(owner, 'HX3K9'), await extract(rival, 'HX3K9')], [403, 200])
 
+  const access = async (pnr) => [await extract(owner, pnr), await extract(rival, pnr)]
   await branches.task(owner, 'extract_pnr', { pnr: 'OUT111' })
-  same('a PNR made elsewhere belongs to its first user', [await extract(owner, 'OUT111'), await extract(rival, 'OUT111')], [200, 403])
-  await branches.boss.ok('PUT', 'admin/agency/settings/members.outside_pnrs_allowed', { value: 'false' })
-  const before = await extract(rival, 'OUT222')
+  same('where the operator allows PNRs made elsewhere, reading one does not make it yours', await access('OUT111'), [200, 200])
+  await branches.task(owner, 'issue_ticket', { pnr: 'OUT111', maxFare: 100 }, { fare: '100' })
+  same('paying for its tickets does', await access('OUT111'), [200, 403])
+  await branches.boss.ok('DELETE', 'admin/agency/settings/members.outside_pnrs_allowed')
+  const before = await access('OUT222')
   await assign('OUT222', { owner: 'rival' })
-  same('or, by a setting, to nobody until it is assigned', [before, await extract(rival, 'OUT222')], [403, 200])
-  await branches.boss.ok('PUT', 'admin/agency/settings/members.outside_pnrs_allowed', { value: 'true' })
+  same('by default nobody may use one until it is assigned', [before, await access('OUT222')], [[403, 403], [403, 200]])
 }
 
 async function checkHostPnr(same, branches) {

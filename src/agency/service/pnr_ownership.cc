@@ -64,10 +64,11 @@ pnr_owner pnr_ownership::owner_at(office_no office) const {
             .user = booked != nullptr ? booked->user : account_id{},
             .shared_with = {}};
   }
-  auto const* const first = claim(claim_kind::first_use);
-  return first == nullptr
+  // Otherwise others could have a ticket refunded that this user has paid for.
+  auto const* const payer = claim(claim_kind::ticketed);
+  return payer == nullptr
              ? pnr_owner{}
-             : pnr_owner{.by = claim_kind::first_use, .user = first->user, .shared_with = {}};
+             : pnr_owner{.by = claim_kind::ticketed, .user = payer->user, .shared_with = {}};
 }
 
 std::optional<office_no> pnr_ownership::booking_office() const {

@@ -15,7 +15,7 @@ namespace chepiao::agency {
 
 // Whose a PNR is at an office.
 struct pnr_owner {
-  // first_use, booked or assigned. Nothing: it was made outside, and nobody has used it.
+  // ticketed, booked or assigned. Nothing: it was made outside, and has no owner.
   std::optional<bureau::pnr_claim::kind> by;
   account_id user{};  // 0 also if a terminal made it and no booking task has reported it
   std::vector<account_id> shared_with;

@@ -10,19 +10,18 @@
 namespace chepiao::bureau {
 namespace {
 
-// For each office, the last booking, and the first other task that is done or may be.
+// For each office, the last booking, and the first ticketing that is done or may be.
 constexpr auto kClaimsOfTasks = R"sql(
 SELECT office, user, type, coalesce(ended_at, created_at) FROM tasks WHERE id IN (
   SELECT max(id) FROM tasks INDEXED BY tasks_by_pnr
   WHERE pnr = ?1 AND state = ?2 AND ended_at > ?3 AND type = ?4 GROUP BY office
   UNION ALL
   SELECT min(id) FROM tasks INDEXED BY tasks_by_pnr
-  WHERE pnr = ?1 AND state IN (?2, ?5, ?6, ?7) AND created_at > ?3 AND type > ?4 GROUP BY office))sql";
+  WHERE pnr = ?1 AND state IN (?2, ?5, ?6, ?7) AND created_at > ?3 AND type = ?8 GROUP BY office))sql";
 
 }  // namespace
 
 std::vector<pnr_claim> pnr_claims::of(agency::locator pnr, instant now) const {
-  static_assert(agency::task_type::query_av < agency::task_type::book_pnr, "it uses no PNR");
   return room_.with([&](sql::connection& db) {
     auto out = std::vector<pnr_claim>{};
     auto office = std::optional<agency::office_no>{};
@@ -36,11 +35,12 @@ std::vector<pnr_claim> pnr_claims::of(agency::locator pnr, instant now) const {
     auto const since = now - kClaimLifetime;
     auto tasks = db.prepare(kClaimsOfTasks);
     fill(tasks, pnr, agency::task_state::done, since, agency::task_type::book_pnr,
-         agency::task_state::running, agency::task_state::uncertain, agency::task_state::manual);
+         agency::task_state::running, agency::task_state::uncertain, agency::task_state::manual,
+         agency::task_type::issue_ticket);
     for (auto type = agency::task_type{}; tasks.step(); keep()) {
       read_row(tasks, office, claim.user, type, claim.at);
-      claim.by = type == agency::task_type::book_pnr ? pnr_claim::kind::booked
-                                                     : pnr_claim::kind::first_use;
+      claim.by =
+          type == agency::task_type::book_pnr ? pnr_claim::kind::booked : pnr_claim::kind::ticketed;
     }
     auto assigned =
         db.prepare("SELECT office, user, kind, at FROM pnr_assignments WHERE pnr = ? AND at > ?");

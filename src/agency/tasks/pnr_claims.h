@@ -19,7 +19,7 @@ inline constexpr auto kClaimLifetime = std::chrono::days{400};
 // A reason for which a PNR may be a user's at an office.
 struct pnr_claim {
   // The numbers of `assigned` and `shared` are stored.
-  enum class kind : std::uint8_t { first_use, booked, assigned, shared };
+  enum class kind : std::uint8_t { ticketed, booked, assigned, shared };
 
   agency::office_no office{};
   account_id user{};
@@ -27,7 +27,7 @@ struct pnr_claim {
   instant at{};
 };
 
-// What bureau.db knows about who has a PNR: the tasks that booked and first used it, and the
+// What bureau.db knows about who has a PNR: the tasks that booked and ticketed it, and the
 // decisions of staff. Any thread; of() reads the disk.
 class pnr_claims {
  public:

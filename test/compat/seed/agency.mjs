@@ -23,6 +23,7 @@ export async function seedAgency(context) {
   const admin = asAdmin(context)
   await server.call(tokens.admin, 'PUT', 'admin/balances/buyer', { balance: 10_000_000, was: 0 })
   await admin('PUT', 'settings/tasks.deadline', { value: '86400' })
+  await admin('PUT', 'settings/members.outside_pnrs_allowed', { value: 'true' })
   await admin('PUT', 'members/publisher', { status: 'active', credit: '100', low_balance: '9900' })
   await server.call(tokens.bob, 'POST', 'agency/me', {})
   for (const number of [office, branch]) await admin('PUT', `offices/${number}`, { name: `Office ${number}`, station: number.slice(0, 3), buyer: 'buyer', contact: '010-1', open: true })

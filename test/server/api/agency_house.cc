@@ -39,6 +39,8 @@ agency_house::agency_house(small_world lines) : world{shop::generous(), std::mov
   told("PUT", kAdmin + "/offices/BJP001",
        R"({"name":"Example travel","scope":"/acme","station":"BJP","contact":"010-1"})", chief);
   told("PUT", kAdmin + "/offices/BJP001/users/wei", "{}", chief);
+  // Tests make their PNRs up.
+  told("PUT", kAdmin + "/settings/members.outside_pnrs_allowed", R"({"value":"true"})", chief);
   told("POST", kAdmin + "/prices", R"({"charged":"on_success","tiers":[{"from":0,"fee":"0.5"}]})",
        chief);
   auto const paid = world.connect().post(kAdmin + "/members/wei/funds",

@@ -50,6 +50,8 @@ export async function startAgencyServer({ empty = false, agencyOnly = empty, rai
     const { api: staff } = await signInToApi(server.url, 'staff')
     // A story's terminals are silent between its steps.
     await staff('PUT', `${agency}/settings/terminals.silent_after`, { value: '300' })
+    // Stories make their PNRs up.
+    await staff('PUT', `${agency}/settings/members.outside_pnrs_allowed`, { value: 'true' })
     await staff('POST', `${agency}/prices`, { charged: 'on_success', tiers: [{ from: 0, fee: '0.5' }] })
     const [north, south] = await Promise.all([addPart(server.url, staff, 'north', 'PEK001'), addPart(server.url, staff, 'south', 'CAN001')])
     if (rail) {

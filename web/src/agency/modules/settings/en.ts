@@ -59,7 +59,7 @@ export default {
     },
     members: {
       approval_needed: { label: 'New users need approval', help: 'Users who register themselves cannot submit tasks until an administrator approves them.' },
-      outside_pnrs_allowed: { label: 'Users may work on PNRs made elsewhere', help: 'The first user who works on one becomes its owner. If this is off, an administrator must assign it first.' },
+      outside_pnrs_allowed: { label: 'Users may work on PNRs made elsewhere', help: 'Every user of the Office can then read and cancel such a PNR, until it is assigned or somebody pays for its tickets. If this is off, an administrator assigns each one first.' },
     },
   },
 } satisfies typeof zh

@@ -53,7 +53,7 @@ export default {
     },
     members: {
       approval_needed: { label: '新用户需审核', help: '自助注册的用户经管理员审核后才能提交任务。' },
-      outside_pnrs_allowed: { label: '用户可操作系统外生成的 PNR', help: '第一个操作它的用户成为所有者。关闭后须先由管理员指定。' },
+      outside_pnrs_allowed: { label: '用户可操作系统外生成的 PNR', help: '开启后，在指定所有者或有人付费出票之前，Office 的所有用户都能查看和取消这类 PNR。关闭时须先由管理员指定所有者。' },
     },
   },
 }
