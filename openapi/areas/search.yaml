@@ -941,7 +941,7 @@ schemas:
       guest_checkout: {type: boolean, description: People can buy without an account.}
       sends_email: {type: boolean, description: "A mail server is connected, which guest checkout and password resets need."}
       test_mode: {type: boolean, description: "The sandbox is on, or the payment providers have test keys. `findOwnPaymentMethods` says whether you may use them."}
-      country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it.", examples: [CN]}
+      country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. Absent while nothing implies one.", examples: [CN]}
       names_later: {type: boolean, description: "Buyers can change names after the purchase, so a group may book with provisional ones."}
       sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}

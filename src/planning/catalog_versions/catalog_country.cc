@@ -29,7 +29,9 @@ std::string implied_country(catalog_bundle const& content) {
       .and_then(parse_country)
       .or_else([&] { return seller_value(content, "address").and_then(country_in_address); })
       .or_else([&] { return country_of_zone(content.schedule->operator_zone); })
-      .value_or(std::string{kChina});
+      // A national currency's ISO 4217 code begins with that of its country.
+      .or_else([&] { return parse_country(content.schedule->money.text().substr(0, 2)); })
+      .value_or(std::string{kUnknownCountry});
 }
 
 std::optional<std::string> stated_seller_country(catalog_bundle const& content) {

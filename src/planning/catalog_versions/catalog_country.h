@@ -13,7 +13,7 @@ namespace chepiao {
 std::string country_of(catalog_bundle const&);
 
 // The seller's country, else the one in the seller's address, else that of the time zone, else
-// China.
+// that of the currency, else kUnknownCountry.
 std::string implied_country(catalog_bundle const&);
 
 // `seller.country` of invoices.toml, as it is written there.

@@ -8,8 +8,9 @@
 
 namespace chepiao {
 
-// The country of an installation that gives no hint of its own, as in every earlier release.
 inline constexpr auto kChina = std::string_view{"CN"};
+// Unicode's code for an unknown region. No country has it.
+inline constexpr auto kUnknownCountry = std::string_view{"ZZ"};
 
 // The code in capitals, or nothing if no country has it. UK and EL stand for GB and GR.
 std::optional<std::string> parse_country(std::string_view code);

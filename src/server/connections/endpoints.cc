@@ -11,6 +11,7 @@
 
 #include "back_office/shop/shop_store.h"
 #include "catalog/fare/tax_distances.h"
+#include "catalog/timetable/last_timetable_day.h"
 #include "contract/connections.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/identity.h"
@@ -57,8 +58,7 @@ class overview {
       return provider && !provider->is_in_test_mode() &&
              c_.payments.takes(api::method_of(each.brand().value()), c_.schedule.money);
     });
-    auto const has_timetable = std::ranges::any_of(
-        c_.schedule.services, [](auto const& each) { return !each.calls.empty(); });
+    auto const has_timetable = last_timetable_day(c_.schedule) >= c_.schedule.today(c_.time.now());
     auto const& invoicing = c_.version.invoicing;
     auto out = contract::Connections{
         .site = site_,

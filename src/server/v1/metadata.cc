@@ -17,6 +17,7 @@
 #include "platform/base/currency_digits.h"
 #include "platform/i18n/map_link.h"
 #include "platform/i18n/operator_wording.h"
+#include "platform/text/country_code.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/payment_minimum.h"
 #include "sales/offer/order_size.h"
@@ -147,7 +148,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .sends_email = connected.has_mail,
       .test_mode = c.offered_payments.is_in_test_mode(),
       .demo_accounts = {}};
-  out.country = c.catalog.country;
+  if (c.catalog.country != kUnknownCountry) out.country = c.catalog.country;
   out.names_later = limits.name_changes == sale_limits::name_change_rule::buyer;
   out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;

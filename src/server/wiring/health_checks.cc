@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/last_timetable_day.h"
 #include "identity/oidc/provider_errors.h"
 #include "platform/text/byte_view.h"
 #include "server/health/data_disk.h"
@@ -91,19 +91,6 @@ std::vector<health::named_certificate> certificates_in_use(server& s) {
     }
   }
   return out;
-}
-
-// Extra departures do not prolong a timetable. Nothing if there is no timetable yet.
-std::optional<service_day> last_timetable_day(timetable const& schedule) {
-  auto is_used = std::vector<bool>(schedule.calendars.size());
-  for (auto const& each : schedule.services) {
-    if (!each.calls.empty() && !each.is_extra) is_used[each.days] = true;
-  }
-  auto last = std::optional<service_day>{};
-  for (auto i = std::size_t{0}; i < is_used.size(); ++i) {
-    if (is_used[i]) last = std::max(last, last_running_day(schedule.calendars[i]));
-  }
-  return last;
 }
 
 std::function<maybe_finding()> timetable_check(server& s) {

@@ -3,7 +3,7 @@ import { useSettingsStore } from '@/stores/settings'
 
 // Chinese goes by its English name where neither the reader nor the operator uses it.
 export function chineseName(): string {
-  const { country = 'CN', languages = [] } = useSettingsStore().settings ?? {}
+  const { country, languages = [] } = useSettingsStore().settings ?? {}
   return locale.value === 'zh' || country === 'CN' || languages.includes('zh') ? '中文' : 'Chinese'
 }
 

@@ -9,7 +9,7 @@ export default {
   progress: '{done} of {all} done',
   done: '(done)',
   steps: {
-    timetable: { title: 'Put a timetable on sale', missing: 'There is nothing to buy yet.' },
+    timetable: { title: 'Put a timetable on sale', missing: 'There is nothing to buy: no timetable is active, or its last day has passed.' },
     fares: { title: 'Enter or accept your fares', missing: 'The fares are estimates, so nobody can pay real money for a ticket.' },
     site: { title: 'Set the site’s address', missing: 'Links in emails and payments need it.' },
     https: { title: 'Use an HTTPS address', missing: 'Providers require it. See HTTPS in the manual.' },

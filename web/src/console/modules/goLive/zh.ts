@@ -7,7 +7,7 @@ export default {
   progress: '已完成 {done} 项，共 {all} 项',
   done: '（已完成）',
   steps: {
-    timetable: { title: '发布时刻表', missing: '目前还没有可售的班次。' },
+    timetable: { title: '发布时刻表', missing: '目前没有可售的班次：时刻表尚未发布，或已过期。' },
     fares: { title: '填写或确认票价', missing: '目前的票价只是估算，因此还不能实际收款售票。' },
     site: { title: '设置网站地址', missing: '邮件中的链接和在线支付都需要它。' },
     https: { title: '使用 HTTPS 地址', missing: '支付机构要求使用 HTTPS，配置方法见手册。' },
@@ -17,7 +17,7 @@ export default {
     backups: { title: '每日备份', missing: '需要在数据盘以外的磁盘上每日备份，或启用异地副本。' },
     tax: { title: '填写税率', missing: '税额在售出时记录，之后修改税率不会更正。如无需缴税，请填写 0%。' },
     tax_distances: { title: '填写所有班次的里程', missing: '税额与里程有关，但部分班次没有里程。税率设置中列出了这些班次。' },
-    seller_address: { title: '填写销售方地址', missing: '开具发票需要此项。' },
+    seller_address: { title: '填写销售方地址', missing: '开具收据需要此项。' },
     terms: { title: '发布服务条款', missing: '目前购票人无需同意任何条款，订单也不会记录。' },
     second_factor: { title: '要求管理员使用两步验证', missing: '目前仅凭泄露的密码，就能修改支付密钥和下载备份。' },
   },
