@@ -63,7 +63,7 @@ actions:
     zh: "为当班记录 {path.0} 结账[，实点 {result.counted:money}，差额 {result.difference:money}]"
 
   # Money
-  issueAnyInvoices: {en: "{issue/issued} an invoice for booking {booking}", zh: "为预订 {booking} 开具发票"}
+  issueAnyInvoices: {en: "{issue/issued} an invoice for booking {booking}", zh: "为预订 {booking} 开具收据"}
   issueVoucher:
     en: "{issue/issued} a voucher[ of {request.amount:money}][ for “{request.reason}”]"
     zh: "发放代金券[ {request.amount:money}][，原因是“{request.reason}”]"
@@ -286,7 +286,7 @@ actions:
   updateBillingAccount: {en: "{change/changed} the billing account {path.0}", zh: "修改月结客户 {path.0}"}
   recordBillingPayment: {en: "{record/recorded} a payment of the billing account {path.0}", zh: "登记月结客户 {path.0} 的付款"}
   reverseBillingPayment: {en: "{reverse/reversed} a payment of the billing account {path.0}", zh: "冲销月结客户 {path.0} 的付款"}
-  issueMonthlyInvoices: {en: "{issue/issued} monthly invoices", zh: "开具月度发票"}
+  issueMonthlyInvoices: {en: "{issue/issued} monthly invoices", zh: "开具月度账单"}
   chargeBillingAccount:
     en: "{charge/charged} booking {booking} to a billing account[, total {result.total:money}]"
     zh: "将预订 {booking} 挂账[，总额 {result.total:money}]"
@@ -344,9 +344,9 @@ routine:
   listOrderNotes: {en: "{view/viewed} the notes of booking {booking}", zh: "查看预订 {booking} 的备注"}
   listTenders: {en: "{view/viewed} the accepted tenders", zh: "查看收款方式"}
   getOrderCash: {en: "{view/viewed} the counter payments of booking {booking}", zh: "查看预订 {booking} 的窗口收支"}
-  listAnyInvoices: {en: "{view/viewed} the invoices of booking {booking}", zh: "查看预订 {booking} 的发票"}
-  printAnyInvoices: {en: "{download/downloaded} the invoices of booking {booking}", zh: "下载预订 {booking} 的发票"}
-  listIssuedInvoices: {en: "{view/viewed} the issued invoices", zh: "查看已开具的发票"}
+  listAnyInvoices: {en: "{view/viewed} the invoices of booking {booking}", zh: "查看预订 {booking} 的收据"}
+  printAnyInvoices: {en: "{download/downloaded} the invoices of booking {booking}", zh: "下载预订 {booking} 的收据"}
+  listIssuedInvoices: {en: "{view/viewed} the issued invoices", zh: "查看已开具的收据"}
   printTickets: {en: "{print/printed} the tickets of booking {booking}", zh: "打印预订 {booking} 的车票"}
   listAnyAlternatives: {en: "{look/looked} for other routes for booking {booking}", zh: "查询预订 {booking} 可改签的路线"}
   quoteAnyRefund, quoteAnyBookingRefund, quoteWaiver: {en: "{quote/quoted} a refund of booking {booking}", zh: "查询预订 {booking} 的退票费"}
@@ -440,7 +440,7 @@ terms:
   festivals: {en: "holiday periods", zh: "节假日"}
   rule-sets: {en: "refund and change rules", zh: "退改规则"}
   quotas: {en: "quotas", zh: "票额"}
-  invoice-terms: {en: "invoice details", zh: "发票信息"}
+  invoice-terms: {en: "invoice details", zh: "收据信息"}
   selling-settings: {en: "selling settings", zh: "售票设置"}
   fare-rules: {en: "price adjustments", zh: "调价规则"}
   passenger-types: {en: "passenger types", zh: "乘客类型"}

@@ -25,7 +25,7 @@ operations:
   getBillingAccount:
     route: GET /api/v1/admin/billing-accounts/{number}
     summary: Get a billing account with its invoices and payments
-    permission: {zh: 查看月结客户的发票和付款, en: See the invoices and payments of billing accounts, roles: [finance, auditor]}
+    permission: {zh: 查看月结客户的账单和付款, en: See the invoices and payments of billing accounts, roles: [finance, auditor]}
     parameters: [&number {name: number, in: path, required: true, description: The customer number., schema: {type: string}}]
     responses: &details
       200: {description: The account., schema: BillingAccountDetails}
@@ -90,7 +90,7 @@ operations:
     route: POST /api/v1/admin/billing-invoices
     summary: Issue the invoices for the months that are over
     description: Each month with sales or refunds gets one invoice, or a credit note if its total is negative. It is emailed if the account has an address.
-    permission: {zh: 开具月度发票, en: Issue monthly invoices, roles: [finance]}
+    permission: {zh: 开具月度账单, en: Issue monthly invoices, roles: [finance]}
     audit: with_summary
     askedAgain: same
     pool: agency_exports
@@ -102,7 +102,7 @@ operations:
   getMonthlyInvoiceFile:
     route: GET /api/v1/admin/billing-invoices/{number}
     summary: Download a monthly invoice or credit note
-    permission: {zh: 下载月度发票, en: Download monthly invoices, roles: [finance, auditor]}
+    permission: {zh: 下载月度账单, en: Download monthly invoices, roles: [finance, auditor]}
     pool: printers
     parameters:
       - {name: number, in: path, required: true, description: The invoice's number., schema: {type: string}}

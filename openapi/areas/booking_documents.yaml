@@ -70,7 +70,7 @@ operations:
     summary: Issue the invoices for a booking
     description: One for each order that has tickets or fees, under the rules for an order's invoice. Refused with `unknown_ticket` if there is
       nothing to invoice and no earlier invoice.
-    permission: {zh: 为预订开具发票, en: Request a booking's invoices, roles: [customer]}
+    permission: {zh: 为预订开具收据, en: Request a booking's invoices, roles: [customer]}
     parameters: [BookingReference]
     body: InvoiceBuyer
     responses:
@@ -82,7 +82,7 @@ operations:
     summary: List a booking's invoices and credit notes
     description: Once a booking has an invoice, refunds get credit notes and changes are invoiced to the same buyer, so the list adds up to what
       the booking has cost.
-    permission: {zh: 查看预订的发票, en: List a booking's invoices, roles: [customer]}
+    permission: {zh: 查看预订的收据, en: List a booking's invoices, roles: [customer]}
     parameters: [BookingReference]
     responses:
       200: {description: Empty if none was requested., schema: BookingInvoices}
@@ -91,7 +91,7 @@ operations:
   getBookingInvoicesPdf:
     route: GET /api/v1/bookings/{reference}/invoices.pdf
     summary: Download a booking's invoices and credit notes as a PDF
-    permission: {zh: 下载预订的发票, en: Download a booking's invoices, roles: [customer]}
+    permission: {zh: 下载预订的收据, en: Download a booking's invoices, roles: [customer]}
     parameters:
       - BookingReference
       - name: number

@@ -190,7 +190,7 @@ operations:
     description: The same buyer gets the same invoice again. For a different buyer, the old invoice is cancelled with a credit note. Numbers
       have no gaps within a year.
     access: guest
-    permission: {zh: 开具发票, en: Request an invoice, roles: [customer]}
+    permission: {zh: 开具收据, en: Request an invoice, roles: [customer]}
     priority: order_read
     parameters: [OrderId]
     body: InvoiceBuyer
@@ -203,7 +203,7 @@ operations:
     tag: order
     summary: List an order's invoices
     access: guest
-    permission: {zh: 查看发票, en: List own invoices, roles: [customer]}
+    permission: {zh: 查看收据, en: List own invoices, roles: [customer]}
     priority: order_read
     parameters: [OrderId]
     responses:
@@ -215,7 +215,7 @@ operations:
     tag: order
     summary: Download an order's invoices as a PDF
     access: guest
-    permission: {zh: 下载发票, en: Download an invoice as PDF, roles: [customer]}
+    permission: {zh: 下载收据, en: Download an invoice as PDF, roles: [customer]}
     priority: order_read
     parameters: [OrderId]
     responses:
@@ -229,7 +229,7 @@ operations:
     tag: order
     summary: Download an invoice as XML
     access: guest
-    permission: {zh: 下载发票数据, en: Download an invoice as XML, roles: [customer]}
+    permission: {zh: 下载收据数据, en: Download an invoice as XML, roles: [customer]}
     priority: order_read
     parameters:
       - OrderId

@@ -9,7 +9,7 @@ operations:
     route: PUT /api/v1/admin/bookings/{reference}/invoices
     summary: Issue the invoices for any booking
     description: Under the same rules as the buyer's own request.
-    permission: {zh: 为任何预订开具发票, en: Issue invoices for any booking, roles: [clerk, support, finance]}
+    permission: {zh: 为任何预订开具收据, en: Issue invoices for any booking, roles: [clerk, support, finance]}
     parameters: [BookingReference]
     body: InvoiceBuyer
     responses:
@@ -19,7 +19,7 @@ operations:
   listAnyInvoices:
     route: GET /api/v1/admin/bookings/{reference}/invoices
     summary: List the invoices and credit notes of any booking
-    permission: {zh: 查看任何预订的发票, en: List the invoices of any booking, roles: [clerk, support, finance, auditor]}
+    permission: {zh: 查看任何预订的收据, en: List the invoices of any booking, roles: [clerk, support, finance, auditor]}
     parameters: [BookingReference]
     responses:
       200: {description: All invoices and credit notes of the booking., schema: BookingInvoices}
@@ -28,7 +28,7 @@ operations:
   printAnyInvoices:
     route: GET /api/v1/admin/bookings/{reference}/invoices.pdf
     summary: Download the invoices and credit notes of any booking as a PDF
-    permission: {zh: 下载任何预订的发票, en: Download the invoices of any booking, roles: [clerk, support, finance, auditor]}
+    permission: {zh: 下载任何预订的收据, en: Download the invoices of any booking, roles: [clerk, support, finance, auditor]}
     parameters:
       - BookingReference
       - {name: number, in: query, required: false, description: Only this one., schema: {type: string, x-empty: absent}}
@@ -41,7 +41,7 @@ operations:
   listIssuedInvoices:
     route: GET /api/v1/admin/invoices
     summary: List all invoices and credit notes
-    permission: {zh: 查看已开具的全部发票, en: List all issued invoices, roles: [finance, auditor]}
+    permission: {zh: 查看已开具的全部收据, en: List all issued invoices, roles: [finance, auditor]}
     pool: console
     parameters:
       - {name: limit, in: query, required: false, description: Page size., schema: {type: integer, minimum: 1, maximum: 200, default: 50}}

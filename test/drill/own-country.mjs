@@ -65,7 +65,7 @@ class Company extends Operator {
 
   async newOrder(more) {
     const { departure_id } = await this.leg('D1', 'R', 'T', this.date())
-    return { legs: [{ departure_id, from: 'R', to: 'T', class: 'seat' }], passengers: [{ name: `Lena Huber-${'ABCDEFGHIJKL'[this.sold++]}` }], ...more }
+    return { legs: [{ departure_id, from: 'R', to: 'T', class: 'seat' }], passengers: [{ name: `Lena Huber-${'ABCDEFGHIJKLMNOP'[this.sold++]}` }], ...more }
   }
 
   async buyOnline() {
@@ -173,6 +173,47 @@ async function countries(company) {
   company.check('also in a file', wrongFile.code !== 0 && wrongFile.said.includes('ISO 3166-1'), wrongFile.said)
 }
 
+async function receiptsInChina(company) {
+  const document = async (order) => printed(await company.must('GET', `orders/${order}/invoice.pdf`)).replace(/\s/g, '')
+  const invoiced = async (language) => {
+    const order = await company.buyOnline()
+    await company.must('PUT', `orders/${order}/invoice`, { name: 'Realschule Tann', language })
+    return order
+  }
+  const elsewhere = await invoiced('zh')
+  const before = await document(elsewhere)
+  await company.set({ country: 'CN' })
+  const [inChinese, inEnglish] = [await invoiced('zh'), await invoiced('en')]
+  const notice = '本单据不是发票。如需发票，请联系销售方开具'
+  const saysReceipt = (text, title) => text.includes(title) && text.includes(notice) && !text.replaceAll(notice, '').includes('发票')
+  company.check('in China it is a receipt, which says where to get a 发票', saysReceipt(await document(inChinese), '收据Receipt'), await document(inChinese))
+  company.check('also in English', /Receipt.*notaChinesetaxinvoice/.test(await document(inEnglish)), await document(inEnglish))
+  company.check('and in its XML', (await company.must('GET', `orders/${inChinese}/invoice.xml`)).text.includes(notice))
+  await company.must('PUT', `orders/${inChinese}/invoice`, { name: 'Gymnasium Tann', language: 'zh' })
+  company.check('its credit note is no 发票 either', saysReceipt(await document(inChinese), '冲销凭证'), await document(inChinese))
+  company.same('an issued invoice stays as it is', await document(elsewhere), before)
+  await company.set({ country: null })
+}
+
+async function zoneWithoutCountry(check, folder) {
+  for (const [currency, home] of [['GBP', 'GB en seller GB'], ['CNY', 'CN zh,en seller CN'], ['EUR', 'undefined en seller ZZ']]) {
+    const company = new Company(check, folder, currency)
+    const lastWeek = `daily ${company.date(-7)}..${company.date(currency === 'GBP' ? 0 : -1)}`
+    await company.imports({
+      'network.toml': `name = "Bus"\ncurrency = "${currency}"\nzone = "UTC"\n`,
+      'services.csv': files['services.csv'].replaceAll('daily', lastWeek),
+    })
+    await company.open()
+    try {
+      company.same(`in UTC, ${currency} decides the country`, await company.home(), home)
+      const { checklist } = await company.get('admin/connections')
+      company.same('a timetable is on sale until its last day', checklist.find(({ name }) => name === 'timetable').done, currency === 'GBP')
+    } finally {
+      await company.close()
+    }
+  }
+}
+
 async function missingKilometres(company) {
   const warnings = async () => {
     const { settings } = await company.get('admin/catalog/settings')
@@ -267,6 +308,7 @@ export async function drill(check) {
     await phoneNumbers(company)
     await documents(company, inbox)
     await boardingPoint(company, inbox)
+    await receiptsInChina(company)
     await countries(company)
     const checkTerms = await terms(company)
     await checkTerms('at first')
@@ -276,5 +318,6 @@ export async function drill(check) {
   } finally {
     await company.close()
   }
+  await zoneWithoutCountry(check, folder)
   removeFolder(folder)
 }

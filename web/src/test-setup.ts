@@ -1,6 +1,6 @@
 import { afterAll, afterEach, expect, vi } from 'vitest'
 import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
-import { i18n, operatorMode, setLocale } from '@/i18n'
+import { i18n, operatorInChina, operatorMode, setLocale } from '@/i18n'
 import { addBundledTexts } from '@/i18n/bundledTexts'
 
 config.global.plugins = [i18n]
@@ -12,6 +12,7 @@ else addBundledTexts()
 setLocale('en')
 // The samples are trains.
 operatorMode.value = 'rail'
+operatorInChina.value = false
 
 // jsdom knows the element but not how to open it.
 HTMLDialogElement.prototype.showModal = function () {

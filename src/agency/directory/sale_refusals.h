@@ -18,14 +18,14 @@ inline constexpr auto kOpenSales = std::to_array<refusal_row>({
      "This billing account is suspended. Take another tender, or ask finance"},
     {"not_chargeable", 409, "礼品卡和候补预付款不能挂账。请换一种付款方式",
      "Gift cards and waitlist deposits cannot be charged to an account. Take another tender"},
-    {"booking_invoiced", 409, "该预订已单独开具发票，不能再挂账。请换一种付款方式",
+    {"booking_invoiced", 409, "该预订已单独开具收据，不能再挂账。请换一种付款方式",
      "This booking has an invoice of its own, so it cannot be charged to an account. Take another "
      "tender"},
-    {"invoiced_monthly", 409, "该预订已挂账，列入付款单位的月度发票，不再单独开具发票",
+    {"invoiced_monthly", 409, "该预订已挂账，列入付款单位的月度账单，不再单独开具收据",
      "This booking was charged to an account and is on that customer's monthly invoice. It gets no "
      "invoice of its own"},
     {"month_too_large", 409,
-     "该客户一个月的售票和退票超过 20,000 笔，一张发票容纳不下。请改用对账单结算",
+     "该客户一个月的售票和退票超过 20,000 笔，一张账单容纳不下。请改用对账单结算",
      "This customer has more than 20,000 sales and refunds in one month, which is more than an "
      "invoice holds. Bill it by its statement"},
 });

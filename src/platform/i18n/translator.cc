@@ -9,8 +9,10 @@
 #include <fmt/format.h>
 
 #include "platform/i18n/local_format.h"
+#include "platform/i18n/operator_country.h"
 #include "platform/i18n/operator_translations.h"
 #include "platform/i18n/operator_wording.h"
+#include "platform/text/country_code.h"
 #include "platform/text/scan.h"
 
 namespace chepiao {
@@ -29,6 +31,7 @@ std::vector<std::string> variant_keys(translator const& reader,
     out.push_back(stem + "_other");
     out.push_back(stem);
   };
+  if (operator_country() == kChina) out.push_back(fmt::format("{}_china", key));
   if (reader.mode) add(fmt::format("{}_{}", key, name_of(*reader.mode)));
   add(std::string{key});
   return out;

@@ -16,8 +16,8 @@ struct translator {
   language in = language::zh;
   std::optional<transport_mode> mode = {};  // without one, texts are neutral
 
-  // The variant of a key for the mode, and for the plural category of the value "count". Throws
-  // std::out_of_range if the catalog lacks the key.
+  // The variant of a key for an operator in China, else for the mode and for the plural category of
+  // the value "count". Throws std::out_of_range if the catalog lacks the key.
   std::string operator()(std::string_view key, text_map const& values = {}) const;
   // The same, but nothing if a placeholder has no value.
   std::optional<std::string> if_complete(std::string_view key, text_map const& values) const;

@@ -106,8 +106,14 @@ double draw_head(page_pen& p, paper_invoice const& i, int page) {
   if (!i.corrects.empty()) {
     p.text_before(kRight, 78, i.label("invoice.corrects") + "  " + i.corrects, kSmall);
   }
-  auto const seller_end = draw_party(p, kLeft, 104, i.label("invoice.seller"), i.seller, i);
-  auto const buyer_end = draw_party(p, kLeft + 255, 104, i.label("invoice.buyer"), i.buyer, i);
+  auto top = 104.0;
+  if (auto const notice = i.fapiao_notice(); !notice.empty()) {
+    auto const block = p.fit(notice, {.size = 9, .bold = true}, {kRight - kLeft, 56});
+    p.text(kLeft, top, block);
+    top += block.height + 10;
+  }
+  auto const seller_end = draw_party(p, kLeft, top, i.label("invoice.seller"), i.seller, i);
+  auto const buyer_end = draw_party(p, kLeft + 255, top, i.label("invoice.buyer"), i.buyer, i);
   auto const y = std::max({178.0, seller_end + 14, buyer_end + 14});
   p.text(kLeft, y, i.label("invoice.item"), kSmall);
   p.text_before(kNetColumn, y, i.label("invoice.net"), kSmall);

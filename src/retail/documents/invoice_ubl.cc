@@ -190,6 +190,9 @@ void write_notes(document& out, paper_invoice const& i, paper_invoice const& wri
   if (i.is_test) {
     out.text("Note", i.label("invoice.test"));
   }
+  if (auto const notice = i.fapiao_notice(); !notice.empty()) {
+    out.text("Note", notice);
+  }
   if (written.lines != i.lines) {
     out.text("Note",
              "Tax is calculated on the total of each rate. Amounts as recorded for each "

@@ -6,8 +6,10 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/tax.h"
+#include "platform/i18n/operator_country.h"
 #include "platform/i18n/text_catalog.h"
 #include "platform/i18n/translator.h"
+#include "platform/text/country_code.h"
 
 namespace chepiao {
 namespace {
@@ -107,7 +109,10 @@ std::string built_in_invoice_text(std::string const& key, language in) {
          (in == language::zh ? " " + built_in_texts(language::en).at(key) : "");
 }
 
+constexpr auto kFapiaoNoticeKey = "invoice.fapiao_notice";
+
 bool is_invoice_label(std::string_view key) {
+  if (key.ends_with("_china") || key == kFapiaoNoticeKey) return false;
   return key.starts_with("invoice.") || key == "ticket.order" || key == "ticket.reference";
 }
 
@@ -137,6 +142,10 @@ bool paper_invoice::is_taxed() const {
 std::string paper_invoice::label(std::string_view key) const {
   auto const own = own_labels.find(key);
   return own != own_labels.end() ? own->second : built_in_invoice_text(std::string{key}, in);
+}
+
+std::string paper_invoice::fapiao_notice() const {
+  return own_labels.contains(kFapiaoNoticeKey) ? label(kFapiaoNoticeKey) : "";
 }
 
 std::string paper_invoice::payment_reference() const {
@@ -172,6 +181,10 @@ void take_own_labels(paper_invoice& of) {
       of.own_labels[key] = std::move(text);
     }
   }
+  if (operator_country() != kChina) return;
+  of.own_labels[kFapiaoNoticeKey] = invoice_text(kFapiaoNoticeKey, of.in);
+  // A receipt would say that it has been paid.
+  if (of.unpaid) of.own_labels["invoice.title"] = invoice_text("invoice.bill", of.in);
 }
 
 void take_tax_out(paper_invoice& of) {

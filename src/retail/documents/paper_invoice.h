@@ -86,7 +86,7 @@ struct paper_invoice {
   bool is_test = false;  // of a sale for which no money was paid
   std::optional<invoice_period> period = {};
   std::optional<invoice_payment> unpaid = {};  // nothing: it was paid before it was issued
-  // The labels that the operator had reworded when it was issued, by their keys.
+  // The labels that were the operator's own or China's when it was issued, by their keys.
   std::map<std::string, std::string, std::less<>> own_labels = {};
 
   minor_units gross() const;
@@ -97,6 +97,8 @@ struct paper_invoice {
   bool is_taxed() const;
   // As invoice_text(), but no later rewording changes it. Throws std::out_of_range.
   std::string label(std::string_view key) const;
+  // That it is no Chinese tax invoice, and where to get one. Empty unless it was issued in China.
+  std::string fapiao_notice() const;
   // What a payment must quote. Empty if nothing is due.
   std::string payment_reference() const;
   std::vector<tax_subtotal> subtotals() const;  // in the order of their first lines

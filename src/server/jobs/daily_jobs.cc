@@ -147,7 +147,7 @@ std::vector<job> daily_jobs(daily_work with) {
                  .at = std::chrono::hours{6},
                  .work = logged("reports", with.mail_reports)});
   out.push_back({.name = "invoices",
-                 .text_zh = "为已退改的订单冲销发票",
+                 .text_zh = "为已退改的订单冲销收据",
                  .text_en = "Issues credit notes for refunds and changes",
                  .at = std::chrono::minutes{23 * 60 + 50},  // so that they have the refund's date
                  .work = logged("invoices", with.issue_credit_notes)});

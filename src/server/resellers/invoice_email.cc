@@ -18,7 +18,7 @@ outbound::email_block payment_details(paper_invoice const& invoice,
                                       translator const& t) {
   auto const& [due, reference, to] = invoice.unpaid.value();
   auto out = outbound::email_block{.style = block_style::card,
-                                   .text = t("invoice.title") + " " + invoice.number};
+                                   .text = t("invoice.bill") + " " + invoice.number};
   auto const add = [&](std::string label, std::string value) {
     if (!value.empty()) out.rows.push_back({std::move(label), std::move(value)});
   };
@@ -56,6 +56,9 @@ outbound::letter invoice_email(paper_invoice const& invoice, minor_units open, s
   if (open > minor_units{}) {
     content.blocks.push_back(payment_details(invoice, open, t));
     content.blocks.push_back({.text = t("email.monthly.pay")});
+  }
+  if (!invoice.fapiao_notice().empty()) {
+    content.blocks.push_back({.text = t("invoice.fapiao_notice")});
   }
   auto out = outbound::letter{.to = std::move(to),
                               .in = invoice.in,

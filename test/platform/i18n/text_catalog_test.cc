@@ -23,7 +23,7 @@ using names = std::set<std::string>;
 struct key_parts {
   explicit key_parts(std::string key) : stem{std::move(key)} {
     plural = take_suffix({"_zero", "_one", "_two", "_few", "_many", "_other"});
-    mode = take_suffix({"_rail", "_bus", "_ferry"});
+    mode = take_suffix({"_rail", "_bus", "_ferry", "_china"});
   }
   std::string take_suffix(names const& suffixes) {
     for (auto const& each : suffixes) {

@@ -25,17 +25,19 @@ export const { languages } = await load('i18n/languages.ts')
 export const shopSections = Object.keys(shopCatalog('en'))
 
 // Returns t(key, values). Of a console's message with plural forms it takes the last, or the first for a count of 1.
-// The shop's texts follow `values.mode`, or else the modes that t.followModes(url) last read from the server.
+// The shop's texts follow `values.mode`, or else the modes and the country that t.followModes(url) last read from the server.
 export async function translator(language) {
   const locale = language === 'zh' ? 'zh' : 'en'
   const texts = flatten(shopCatalog(language))
   const messages = { c: await messagesOf('console', locale), a: await messagesOf('agency', locale), w: (await load(`watch/i18n/${locale}.ts`)).default }
   let mode = 'rail'
+  let inChina = true
   const t = (key, values = {}) => {
-    const text = render(texts, language, key, { mode, ...values })
+    const text = render(texts, language, key, { mode, inChina, ...values })
     if (text !== undefined) return text
     const message = key.split('.').reduce((node, name) => node?.[name], messages)
     if (typeof message !== 'string') throw new Error(`there is no message ${key}`)
+    if (message.startsWith('@:')) return t(message.slice(2), values)
     const form = message.split(' | ').at((values.count ?? values.n) === 1 ? 0 : -1)
     return form.replace(/\{'([^']*)'\}|\{(\w+)\}/g, (_, literal, name) => literal ?? values[name] ?? '')
   }
@@ -43,6 +45,7 @@ export async function translator(language) {
     // Some stories open pages while their server is stopped.
     const settings = await fetch(`${url}/api/v1/settings`).then((response) => response.json()).catch(() => undefined)
     if (settings?.modes) mode = commonMode(settings.modes)
+    if (settings) inChina = settings.country === 'CN'
   }
   return t
 }

@@ -23,6 +23,8 @@ export const locale = computed((): Locale => (language.value === 'zh' ? 'zh' : '
 export const formatTag = shallowRef<string>(languages[language.value].tag)
 // The transport mode of texts that are given none. Undefined if the operator has several.
 export const operatorMode = shallowRef<string>()
+// There, only the tax authority's platform issues invoices, so ours are called receipts.
+export const operatorInChina = shallowRef(false)
 
 // Each text becomes a message function, so vue-i18n's own syntax (@, |, $, quotes) does not apply to it.
 // Sections are replaced whole and are not reactive, since merging them and reading through proxies is slow.
@@ -32,7 +34,7 @@ export function addTexts(code: Language, texts: Texts): void {
     const path = key.split('.')
     const name = path.pop()!
     const section = path.reduce((parent, each) => (parent[each] ??= markRaw({})) as Messages, messages)
-    section[name] = ({ values }) => render(texts, code, key, { ...values, mode: values['mode'] ?? operatorMode.value }) ?? key
+    section[name] = ({ values }) => render(texts, code, key, { ...values, mode: values['mode'] ?? operatorMode.value, inChina: operatorInChina.value }) ?? key
   }
   i18n.global.setLocaleMessage<Record<string, string | object>>(code, { ...i18n.global.getLocaleMessage(code), ...messages })
 }

@@ -3,7 +3,7 @@ import { defineStore } from 'pinia'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import type { Settings } from '@/api/types'
-import { operatorMode } from '@/i18n'
+import { operatorInChina, operatorMode } from '@/i18n'
 import { commonMode } from '@/i18n/catalog'
 
 export const useSettingsStore = defineStore('settings', () => {
@@ -12,6 +12,7 @@ export const useSettingsStore = defineStore('settings', () => {
     const loaded = await api.settings()
     // During an upgrade, a node of the previous release names no modes.
     operatorMode.value = commonMode(loaded.modes ?? ['rail'])
+    operatorInChina.value = loaded.country === 'CN'
     settings.value = loaded
   })
 

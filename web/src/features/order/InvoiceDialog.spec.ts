@@ -1,8 +1,9 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import type { Settings } from '@/api/types'
+import { operatorInChina } from '@/i18n'
 import { useSettingsStore } from '@/stores/settings'
 import { yuan } from '@/test-samples'
 import InvoiceDialog from './InvoiceDialog.vue'
@@ -54,4 +55,14 @@ it('still has the credit note when nothing is left to invoice', async () => {
   expect(view.find('form').exists()).toBe(false)
   await view.find('[aria-label="2026-000013 PDF"]').trigger('click')
   expect(api.invoicesPdf).toHaveBeenLastCalledWith('abc', '2026-000013')
+})
+
+it('calls it a receipt in China, and says where to get a tax invoice', async () => {
+  expect((await opened(all)).text()).not.toMatch(/receipt|fapiao/i)
+  operatorInChina.value = true
+  onTestFinished(() => void (operatorInChina.value = false))
+  const text = (await opened(all)).text()
+  expect(text).toMatch(/Receipt 2026-000012.*Download receipt/)
+  expect(text).toMatch(/not a Chinese tax invoice \(fapiao\)\. To get one, contact .* K7QM2XPD/)
+  expect(text.replace('tax invoice', '')).not.toMatch(/invoice/i)
 })

@@ -4,7 +4,7 @@ import { computed, reactive } from 'vue'
 import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
-import { language } from '@/i18n'
+import { language, operatorInChina } from '@/i18n'
 import { countryOptions } from '@/i18n/countries'
 import { dayText, money } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
@@ -23,7 +23,8 @@ const emit = defineEmits<{ close: [] }>()
 
 const source = routes ?? api
 const formats = routes ? ['pdf'] : ['pdf', 'xml']
-const form = reactive({ name: '', address: '', country: useSettingsStore().settings?.country ?? '', taxNumber: '' })
+const { settings } = useSettingsStore()
+const form = reactive({ name: '', address: '', country: settings?.country ?? '', taxNumber: '' })
 const countries = computed(() => countryOptions(language.value, form.country))
 
 const { data: issued, problem, load } = useLoad(async () => {
@@ -54,6 +55,7 @@ const request = useAsyncAction(async () => {
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-else-if="!issued" :label="$t('common.loading')" :rows="1" />
     <div v-else class="space-y-4">
+      <p v-if="operatorInChina">{{ $t('invoice.fapiaoNotice', { operator: settings?.operator_name, reference }) }}</p>
       <ul v-if="issued.invoices.length" class="divide-y divide-line border-y border-line">
         <li v-for="{ number, kind, date, total, order_id } in issued.invoices" :key="number" class="flex items-center py-2">
           <p class="grow">

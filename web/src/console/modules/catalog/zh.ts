@@ -28,7 +28,7 @@ export default {
     network: '运营方', stations: '车站', 'transfer-times': '换乘时间', 'sale-times': '起售时间', classes: '席别', 'coach-layouts': '座位图',
     formations: '车型', 'formation-rules': '车型规则', calendars: '开行日历', services: '班次计划', departures: '单日调整', 'fare-settings': '票价设置',
     fares: '票价', rates: '里程费率', discounts: '优惠', areas: '票价区', 'area-fares': '分区票价', 'conditional-fares': '导入票价', bands: '里程分段票价', 'fare-rules': '调价规则',
-    festivals: '节假日', 'rule-sets': '退改规则', quotas: '票额', 'invoice-terms': '发票设置', 'selling-settings': '售票设置',
+    festivals: '节假日', 'rule-sets': '退改规则', quotas: '票额', 'invoice-terms': '收据设置', 'selling-settings': '售票设置',
     'passenger-types': '票种', products: '产品', 'product-order': '产品顺序', 'order-discounts': '往返和团体优惠',
   },
   fields: {
@@ -248,7 +248,7 @@ export default {
     parts: { stations: '车站', services: '班次', formations: '车型', fares: '票价', rules: '退改规则', passenger_types: '票种', products: '产品', discounts: '往返和团体优惠' },
     words: {
       operator: '运营方名称', url: '网址', country: '国家或地区', currency: '货币', zone: '时区', classes: '席别', calendars: '开行日历', transfers: '换乘规则',
-      formations: '座位图和车型', quotas: '票额', forecasts: '需求预测', transfer_times: '换乘时间', sale_times: '起售时间', preset: '预设', invoice_terms: '发票设置',
+      formations: '座位图和车型', quotas: '票额', forecasts: '需求预测', transfer_times: '换乘时间', sale_times: '起售时间', preset: '预设', invoice_terms: '收据设置',
       settings: '售票设置', code: '代码', name: '名称', other_names: '拼音或别名', city: '城市', location: '位置', key: '唯一标识', numbers: '班次号',
       kind: '类型或线路', stops: '停站', times: '时刻', distances: '里程', days: '日期', formation: '车型', mode: '交通方式', coaches: '单元', seats: '座位',
       applies_to: '适用范围', refund: '退票', change: '改签', festival: '节假日', rate: '里程费率', bands: '里程分段票价', areas: '分区票价', prices_from: '新票价起始日', lines: '线路或承运人名称',

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Schemas } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { saveFile } from '@/features/order/saveFile'
+import { operatorInChina } from '@/i18n'
 import { dayText, money, yearMonthText } from '@/i18n/format'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useList } from '../../composables/useList'
@@ -41,7 +42,7 @@ const columns = computed((): Column<Invoice>[] => [
     <DataTable :label="t('c.invoices.title')" :columns="columns" :list="list" :row-key="(row) => row.number" :empty-heading="t('c.invoices.empty')">
       <template #number="{ row }">
         <button type="button" class="link whitespace-nowrap" :aria-label="`${row.number} PDF`" @click="download.run(row)">{{ row.number }}</button>
-        <span class="block text-sm text-muted">{{ t(`invoice.${row.kind}`) }}</span>
+        <span class="block text-sm text-muted">{{ t(row.month && row.kind === 'invoice' && operatorInChina ? 'c.invoices.bill' : `invoice.${row.kind}`) }}</span>
       </template>
       <template #booking="{ row }">
         <template v-if="row.month">{{ t('c.invoices.monthly', { month: yearMonthText(row.month) }) }}</template>

@@ -13,7 +13,7 @@ export default {
     over: '该月已结束。结账前请核对科目代码和税码。',
     closed: '已于 {time} 结账，数字和下载的文件不再变化。',
   },
-  contents: '下载的文件包含记账分录和税额汇总（CSV 和 Excel），以及当月开具的发票（PDF 和 XML）。',
+  contents: '下载的文件包含记账分录和税额汇总（CSV 和 Excel），以及当月开具的收据（PDF 和 XML）。',
   close: '结账',
   confirmClose: '确定对 {month}结账？',
   confirmCloseText: '结账后，该月将固定使用当前的科目代码和税码，下载的文件不再变化。此后的退款和更正计入办理当月。结账不能撤销。',

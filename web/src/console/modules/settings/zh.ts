@@ -1,7 +1,7 @@
 export default {
   title: '设置',
   description: '保存后立即生效，并生成一个新版本；不会影响草稿中的修改。',
-  group: { operator: '运营商', invoices: '发票', sales: '售票', accounts: '每个账号的限制', connections: '换乘', disruptions: '晚点与时刻调整' },
+  group: { operator: '运营商', invoices: '收据', sales: '售票', accounts: '每个账号的限制', connections: '换乘', disruptions: '晚点与时刻调整' },
   inUnit: '{title}（{unit}）',
   unit: { seconds: '秒', minutes: '分钟', hours: '小时', days: '天', percent: '%' },
   amount: { seconds: '{n} 秒', minutes: '{n} 分钟', hours: '{n} 小时', days: '{n} 天', percent: '{n}%' },

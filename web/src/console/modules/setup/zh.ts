@@ -26,7 +26,7 @@ export default {
     currencyHint: '所有票价和报表都使用该币种，售出车票后不能更改',
     choose: '请选择',
     country: '国家或地区',
-    countryHint: '电话号码、发票地址和售票网站语言的默认值',
+    countryHint: '电话号码、收据地址和售票网站语言的默认值',
     zone: '时区',
     zoneHint: '发车时间和营业日以此为准',
   },

@@ -35,7 +35,7 @@ export default {
       seats_found: '候补成功', waitlist_ended: '候补未兑现', seats_held: '抢票任务：已下单', seats_seen: '抢票任务：有余票',
       waitlist_joined: '抢票任务：待付候补预付款', watch_stopped: '抢票任务：已停止', watch_disrupted: '抢票任务：晚点或停运', train_cancelled: '班次停运',
       schedule_changed: '时刻调整', train_delayed: '班次晚点', platform_changed: '站台变更', connection_missed: '赶不上换乘', report: '报表', staff_invitation: '员工邀请', agency_notice: '代理通知', order_link: '订单链接',
-      not_running: '停运或不停靠', running_again: '恢复运行', departure_message: '乘客通知', monthly_invoice: '月度发票', sms_code: '短信验证码', departure_reminder: '出发提醒', compensation_due: '可领取晚点补偿',
+      not_running: '停运或不停靠', running_again: '恢复运行', departure_message: '乘客通知', monthly_invoice: '月度账单', sms_code: '短信验证码', departure_reminder: '出发提醒', compensation_due: '可领取晚点补偿',
       email_changed: '账号邮箱已更改', booking_email_changed: '预订邮箱已更改', refund_failed: '退款未到账',
     },
   },
