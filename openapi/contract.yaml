@@ -208,6 +208,12 @@ parameters:
     required: false
     description: The ETag that was read. Required to change or delete what exists.
     schema: {type: string}
+  CreateOnly:
+    name: If-None-Match
+    in: header
+    required: false
+    description: "`*` only adds: what exists is not replaced, and the response is `already_exists`."
+    schema: {type: string}
   ShiftId:
     name: id
     in: path
@@ -375,7 +381,7 @@ errors:
     content: {application/problem+json: {schema: {$ref: Problem}}}
   PreconditionFailed:
     status: 412
-    description: "precondition_failed: it has changed since it was read"
+    description: "precondition_failed: it has changed since it was read; already_exists: it was to be new"
     content: {application/problem+json: {schema: {$ref: Problem}}}
   PreconditionRequired:
     status: 428

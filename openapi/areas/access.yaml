@@ -61,10 +61,11 @@ operations:
     audit: with_response
     parameters:
       - {name: name, in: path, required: true, description: "2 to 32 of a-z, 0-9 and `-`.", schema: {type: string}}
+      - CreateOnly
     body: NewRole
     responses:
       200: {description: As it is now., schema: Role}
-    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, PreconditionFailed, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   deleteRole:
     route: DELETE /api/v1/admin/roles/{name}
@@ -174,10 +175,11 @@ operations:
         required: true
         description: Of the client.
         schema: {type: string, minLength: 3, maxLength: 32, pattern: "^[a-z][a-z0-9-]*$"}
+      - CreateOnly
     body: NewApiClient
     responses:
       200: {description: It can sign in., schema: ClientSecret}
-    errors: [BadRequest, Unauthenticated, Forbidden, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, Conflict, PreconditionFailed, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   deleteClient:
     route: DELETE /api/v1/admin/clients/{name}

@@ -17,21 +17,22 @@ operations:
     description: What is left out stays as it is.
     permission: {zh: 编辑代理 Office, en: Create and change offices, roles: [], scoped: true}
     audit: with_summary
-    parameters: [{name: id, in: path, required: true, description: An office., schema: {type: string}}]
+    parameters: [{name: id, in: path, required: true, description: An office., schema: {type: string}}, CreateOnly]
     body: AgencyOfficeWish
     responses:
       200: {description: Done., schema: AgencyOffice}
-    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, PreconditionFailed, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   nameBranch:
     route: PUT /api/v1/admin/agency/branches
     summary: Name a branch
     permission: {zh: 添加和重命名分部, en: Add and rename branches, roles: [], scoped: true}
     audit: with_summary
+    parameters: [CreateOnly]
     body: AgencyBranchName
     responses:
       204: {description: Done.}
-    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, PreconditionFailed, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   listOfficeUsers:
     route: GET /api/v1/admin/agency/offices/{id}/users
@@ -169,7 +170,7 @@ schemas:
     properties:
       office: {type: string}
       pnr: {type: string}
-      source: {type: string, enum: [unknown, first_use, booked, assigned], description: How the owner came to own it.}
+      source: {type: string, enum: [unknown, ticketed, booked, assigned], description: How the owner came to own it.}
       owner: {type: [string, "null"], description: A username; null if there is none.}
       shared_with: {type: array, items: {type: string}}
 

@@ -404,6 +404,7 @@ schemas:
             already_checked_in,
             other_departure,
             conflicting_headers,
+            already_exists,
             check_in_closed,
             watched_station_unknown,
             watched_trains_removed,

@@ -20,11 +20,11 @@ operations:
       shift, and hand over what their funds got back. They sell passes only to walk-ins, and no gift cards."
     permission: {zh: 设置代售点, en: Set up resellers, roles: []}
     audit: with_summary
-    parameters: [&name {name: name, in: path, required: true, description: A username., schema: {type: string}}]
+    parameters: [&name {name: name, in: path, required: true, description: A username., schema: {type: string}}, CreateOnly]
     body: ResellerTerms
     responses:
       200: {description: The reseller., schema: Reseller}
-    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, PreconditionFailed, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   getResellerStatement:
     route: GET /api/v1/admin/resellers/{name}/statement
@@ -79,12 +79,12 @@ operations:
 schemas:
   ResellerTerms:
     type: object
-    required: [commission_rate, credit_limit]
+    required: [commission_rate]
     properties:
       password: {type: string, x-max-bytes: 1024, description: Of a new user.}
       company: {type: string, minLength: 0, x-max-bytes: 600, description: Stands on the statements.}
       commission_rate: &rate {type: integer, minimum: 0, maximum: 5000, description: "In hundredths of a percent: 750 is 7.5 %."}
-      credit_limit: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: "In minor units; 0: prepaid only."}
+      credit_limit: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: "In minor units; 0: prepaid only. Left out, it stays as it is."}
       active: {type: boolean, description: "Whether it may sell; by default true. It can always refund."}
 
   Reseller:

@@ -62,6 +62,32 @@ async function ownSalesOnly(check, operator) {
   check('its sales are in no drawer', shifts.length === 0 && cash.movements.length === 0, JSON.stringify([shifts, cash]))
 }
 
+async function namesakes(check, operator) {
+  const add = async (path, body) => {
+    const { status, body: { code, field } = {} } = await operator.agency.client.call('PUT', `/api/v1/admin/${path}`, { body, token: operator.tokens.head, headers: { 'if-none-match': '*' } })
+    return status < 300 ? 'added' : `${code} ${field}`
+  }
+  await operator.addKiosk('harbour', { company: 'Harbour Kiosk', commission_rate: 750, credit_limit: 5000 })
+  const termsOf = async (name) => (await operator.must('head', 'GET', 'admin/resellers')).resellers.filter(({ user }) => user === name)
+    .map((each) => [each.company, each.commission_rate, each.credit_limit.amount]).join()
+  const again = [await add('resellers/harbour', { company: 'Other', commission_rate: 0, credit_limit: 0 }), await add('resellers/harbour', { password, commission_rate: 0 })]
+  check('adding a reseller again changes nothing', /^already_exists username,username_taken/.test(again) && (await termsOf('harbour')) === 'Harbour Kiosk,750,5000', again.join())
+
+  await operator.must('head', 'POST', 'admin/agency/members', { username: 'hotel', password })
+  await operator.must('head', 'PUT', 'admin/agency/members/hotel', { credit: '30' })
+  await operator.must('head', 'PUT', 'admin/agency/members/hotel/contact', { company: 'Hotel' })
+  const tries = []
+  for (const more of [{ company: 'Other' }, { credit_limit: 0 }, {}]) tries.push(await add('resellers/hotel', { commission_rate: 100, ...more }))
+  check('an agency user who becomes one keeps company and credit', tries.join() === 'invalid_field company,invalid_field credit_limit,added' && (await termsOf('hotel')) === 'Hotel,100,3000', tries.join())
+
+  const others = [['roles/night', { title: 'Night', permissions: [] }, 'name'], ['clients/gate', { title: 'Gate' }, 'name'],
+    ['agency/offices/PEK777', { name: 'Air', kind: 'air' }, 'number'], ['agency/branches', { scope: '/east', name: 'East' }, 'scope']]
+  for (const [path, body, field] of others) {
+    const twice = [await add(path, body), await add(path, body)].join()
+    check(`${path} is added only once`, twice === `added,already_exists ${field}`, twice)
+  }
+}
+
 async function limit(check, operator) {
   await operator.addKiosk('small', { commission_rate: 1000, credit_limit: 40_000 })
   const holds = []
@@ -403,6 +429,7 @@ export async function drill(check) {
     await accounting(check, operator)
     await deletedPayer(check, operator, lastSale)
     await receivables(check, operator)
+    await namesakes(check, operator)
     if (!operator.server.database) await crashes(check, operator)
     await operator.stop()
     const { clean, out } = operator.server.verify()

@@ -2,7 +2,7 @@
 
 #include "identity/accounts/field_reasons.h"
 
-// Reasons for refusing a change of an office, its terminals or its branch. Each is sent as
+// Reasons for refusing a change of an office, its terminals, its branch or a user. Each is sent as
 // `invalid_field` with its own text.
 
 namespace chepiao::field_reason {
@@ -32,5 +32,8 @@ inline constexpr auto assignee_not_staff =
             "This account may not see terminals. Give it the administrator role first");
 inline constexpr auto branch_name_taken =
     invalid("同一上级下已有同名的分部", "Another branch of the same parent has this name");
+inline constexpr auto user_has_other_value =
+    invalid("该用户已存在，此项已有其他值。留空即可保留原值",
+            "This user already exists, with another value here. Leave it empty to keep that");
 
 }  // namespace chepiao::field_reason

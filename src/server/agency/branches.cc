@@ -8,6 +8,7 @@
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
+#include "server/common/create_only.h"
 
 // The names of branches. A branch is a scope that has a name, an office, a user or staff.
 
@@ -52,6 +53,8 @@ result<contract::AgencyBranches> list_branches(request_context const& c) {
 
 result<void> name_branch(request_context const& c, contract::AgencyBranchName const& body) {
   auto const where = TRY(parsed(body.scope, scope::parse, "scope"));
+  auto const is_named = c.agencies->back.now()->offices->branch_names.contains(where.text());
+  TRY(check_create_only(c.request, is_named && caller_reach(c).covers(where), "scope"));
   auto const name = std::string{trimmed(body.name)};
   c.audit_summary =
       TRY(c.agencies->back.offices.name_branch(where, name, caller_as_editor(c))).text();

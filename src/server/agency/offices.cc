@@ -21,6 +21,7 @@
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
 #include "server/agency/terminal_json.h"
+#include "server/common/create_only.h"
 
 // Offices, their users, and the owners of their PNRs.
 
@@ -117,6 +118,7 @@ result<contract::AgencyOffice> put_office(request_context const& c,
   if (!number) return refuse(refusal_code::not_found);
   auto const before = c.agencies->back.now();
   auto const* const known = before->offices->find(*number);
+  TRY(check_create_only(c.request, known != nullptr, "number"));
   auto const is_theirs = known != nullptr && caller_reach(c).covers(known->where);
   auto next = TRY(edited_office(c, input, is_theirs ? *known : offices::office{.number = *number}));
   if (is_theirs && next.kind != known->kind) {
@@ -206,7 +208,7 @@ contract::AgencyPnrOwner pnr_owner_json(request_context const& c,
                                         agency::office_no office,
                                         agency::locator pnr) {
   constexpr auto kSources =
-      std::to_array<std::string_view>({"first_use", "booked", "assigned", "shared"});
+      std::to_array<std::string_view>({"ticketed", "booked", "assigned", "shared"});
   auto const owner = agency::pnr_ownership{*c.agencies, pnr}.owner_at(office);
   auto shared_with = rows_json(c, owner.shared_with, member_name);
   std::erase(shared_with, "");

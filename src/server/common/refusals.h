@@ -19,6 +19,8 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
      "This pass has no seat reserved on this departure"},
     {"conflicting_headers", 400, "该请求头只能有一个值，但请求中出现了不同的值",
      "This header was sent with conflicting values. Send it once"},
+    {"already_exists", 412, "已存在同名的记录。请换一个，或修改原有记录",
+     "This already exists. Choose another name, or edit the existing one"},
 });
 
 inline constexpr auto unknown_station = refusal_id{kApi, "unknown_station"};
@@ -29,5 +31,6 @@ inline constexpr auto ticket_invalid = refusal_id{kApi, "ticket_invalid"};
 inline constexpr auto other_departure = refusal_id{kApi, "other_departure"};
 inline constexpr auto pass_not_reserved = refusal_id{kApi, "pass_not_reserved"};
 inline constexpr auto conflicting_headers = refusal_id{kApi, "conflicting_headers"};
+inline constexpr auto already_exists = refusal_id{kApi, "already_exists"};
 
 }  // namespace chepiao::refusal_code

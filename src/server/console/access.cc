@@ -11,6 +11,7 @@
 #include "identity/accounts/form.h"
 #include "platform/text/json_fields.h"
 #include "platform/text/scan.h"
+#include "server/common/create_only.h"
 #include "server/common/permissions_json.h"
 #include "server/console/endpoints.h"
 #include "server/console/staff_security.h"
@@ -85,6 +86,7 @@ async_result<contract::Role> save_role(request_context const& c, contract::NewRo
   if (body.permissions.size() > permission_table().size()) {
     return refuse(refusal_code::invalid_field, "permissions");
   }
+  TRY(check_create_only(c.request, find_role(c).has_value(), "name"));
   auto change = put_role{.name = c.path(), .title = body.title, .may = {}};
   for (auto i = std::size_t{0}; i < body.permissions.size(); ++i) {
     auto const known = permission_named(body.permissions[i]);
@@ -190,6 +192,7 @@ result<contract::ApiClients> list_api_clients(request_context const& c) {
 
 async_result<contract::ClientSecret> save_api_client(request_context const& c,
                                                      contract::NewApiClient const& body) {
+  TRY(check_create_only(c.request, !api_client_snapshot(c).empty(), "name"));
   auto saved = async_result<std::string>::from([&](auto done) {
     c.accounts.clients().put({.name = c.path(), .title = body.title, .by = c.caller},
                              std::move(done));

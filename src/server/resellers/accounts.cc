@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "agency/directory/amount.h"
+#include "agency/directory/office_reasons.h"
 #include "agency/service/account_sales.h"
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
@@ -22,6 +23,7 @@
 #include "server/agency/access.h"
 #include "server/agency/member_contacts.h"
 #include "server/agency/members.h"
+#include "server/common/create_only.h"
 #include "server/console/orders/order_json.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
@@ -87,6 +89,8 @@ result<account_id> reseller_account(request_context const& c, contract::Reseller
         !agency::sales_terms_of(*c.agencies, *account)) {
       return refuse(refusal_code::not_allowed, "name");
     }
+    TRY(check_create_only(c.request, agency::sales_terms_of(*c.agencies, *account).has_value(),
+                          "username"));
     return *account;
   }
   auto request = agency::new_member{};
@@ -99,13 +103,22 @@ result<account_id> reseller_account(request_context const& c, contract::Reseller
 // Each step can be repeated. The role comes last, so that nobody sells on half of their terms.
 result<contract::Reseller> put_reseller(request_context const& c,
                                         contract::ResellerTerms const& body) {
-  auto const credit = TRY(agency::to_agency_units(*c.agencies, body.credit_limit.as<minor_units>(),
-                                                  agency::ledger_currency(*c.agencies)));
+  auto const credit = TRY(agency::to_agency_units(
+      *c.agencies, body.credit_limit ? body.credit_limit->as<minor_units>() : minor_units{},
+      agency::ledger_currency(*c.agencies)));
   auto const company = TRY(agencies::edited_contact({{}, body.company, {}})).company;
   auto const account = TRY(reseller_account(c, body));
   auto const known = TRY(agencies::stored_member(c, account));
   auto member = known;
-  member.credit = credit;
+  if (body.credit_limit) member.credit = credit;
+  if (is_create_only(c.request) && !body.password) {
+    if (body.company && !known.contact.company.empty() && company != known.contact.company) {
+      return refuse_field(field_reason::user_has_other_value, "company");
+    }
+    if (known.credit != decltype(credit){} && member.credit != known.credit) {
+      return refuse_field(field_reason::user_has_other_value, "credit_limit");
+    }
+  }
   TRY(agency::save_member(*c.agencies, member, &known, agencies::caller_as_editor(c)));
   if (body.company) {
     member.contact.company = company;
@@ -125,8 +138,9 @@ result<contract::Reseller> put_reseller(request_context const& c,
         give_role{.username = member.username, .role = std::string{kResellerRole}}, c.caller,
         std::move(done));
   }));
-  c.audit_summary = fmt::format("commission {} bp, credit {}, {}", terms.commission_rate,
-                                offices::to_text(credit), terms.is_active ? "active" : "suspended");
+  c.audit_summary =
+      fmt::format("commission {} bp, credit {}, {}", terms.commission_rate,
+                  offices::to_text(member.credit), terms.is_active ? "active" : "suspended");
   return reseller_json(c, member, terms);
 }
 

@@ -26,6 +26,16 @@ export default async function ({ open, step, t }) {
     await page.locator('[data-amount=closing]', { hasText: '200' }).waitFor()
   })
 
+  await step('adding it again is refused at its username', async () => {
+    const { page, button, field } = admin
+    await admin.goto('/resellers')
+    await button(t('c.resellers.add')).click()
+    await field(t('c.resellers.username')).fill('kiosk')
+    await button(t('c.ui.save')).click()
+    await field(t('c.resellers.username')).and(page.locator('[aria-invalid=true]')).waitFor()
+    await admin.inspect('namesake')
+  })
+
   await step('the kiosk sells without a shift', async () => {
     kiosk = await open({ username: 'kiosk', password })
     await kiosk.page.addInitScript(() => Object.defineProperty(navigator, 'pdfViewerEnabled', { value: false }))

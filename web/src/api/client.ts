@@ -15,6 +15,8 @@ interface SendOptions {
   // The change takes effect only while the resource has this ETag. With this option, even undefined, it is
   // never sent twice, because a repeat of a change that arrived would be refused as a conflict.
   ifMatch?: string
+  // The PUT only adds, and is refused if the name is taken. Then it is never sent twice either.
+  isNew?: boolean
 }
 
 interface Call extends SendOptions {
@@ -198,7 +200,7 @@ async function send(method: string, template: string, call: Call = {}, isSecondT
   const path = defaultPathSerializer(template, call.path ?? {})
   const guest = path === '/challenges' ? challengedGuest : guests?.tokenFor(method, path)
   const bearer = call.anonymous ? undefined : (guest ?? (await session.token()))
-  const repeatable = !('ifMatch' in call) && (method !== 'POST' || call.key !== undefined)
+  const repeatable = !('ifMatch' in call) && !call.isNew && (method !== 'POST' || call.key !== undefined)
   const response = await reach(urlOf(template, call), request(method, call, bearer), repeatable, call.isStream ? silenceMs.stream : silenceFor(path))
   noteServerDate(response.headers.get('date'))
   const created = response.headers.get('location')?.match(/\/orders\/([^/]+)$/)?.[1]
@@ -223,7 +225,7 @@ function request(method: string, call: Call, bearer: string | undefined): Reques
   return { method, headers: headersOf(call, bearer), signal: call.signal, body: call.body === undefined ? undefined : JSON.stringify(call.body) }
 }
 
-function headersOf({ body, key, answer, ifMatch }: Call, bearer: string | undefined): Record<string, string> {
+function headersOf({ body, key, answer, ifMatch, isNew }: Call, bearer: string | undefined): Record<string, string> {
   const headers: Record<string, string> = { accept: 'application/json, application/problem+json' }
   if (bearer) headers['authorization'] = `Bearer ${bearer}`
   const device = localStorage.getItem(deviceKey)
@@ -233,6 +235,7 @@ function headersOf({ body, key, answer, ifMatch }: Call, bearer: string | undefi
   const letIn = key && admission()
   if (letIn) headers['admission'] = letIn
   if (ifMatch) headers['if-match'] = ifMatch
+  if (isNew) headers['if-none-match'] = '*'
   if (body !== undefined) headers['content-type'] = 'application/json'
   return headers
 }

@@ -11,6 +11,7 @@
 #include "planning/catalog_versions/refusals.h"
 #include "platform/http_server/gzip.h"
 #include "platform/text/scan.h"
+#include "server/common/create_only.h"
 #include "server/endpoint/typed_call.h"
 
 namespace chepiao::api::console {
@@ -22,7 +23,7 @@ draft_result<boost::json::object> draft_body(request_context const& c) {
 
 precondition precondition_of(request_context const& c) {
   return {.if_match = c.request.header("if-match").transform(http::with_plain_etags),
-          .must_be_new = c.request.header("if-none-match") == "*"};
+          .must_be_new = is_create_only(c.request)};
 }
 
 draft_result<entity_page> entity_page_of(result<contract::DraftListQuery> const& input) {

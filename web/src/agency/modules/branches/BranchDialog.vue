@@ -30,7 +30,7 @@ const form = useForm({ name: branch?.name ?? '', parent: taken[0] ?? '/', code: 
     code: codeError(parent, code),
   }),
   async submit({ name, parent, code }) {
-    await put('/admin/agency/branches', { body: { scope: branch?.scope ?? cleanScope(`${parent}/${code}`), name: name.trim() } })
+    await put('/admin/agency/branches', { body: { scope: branch?.scope ?? cleanScope(`${parent}/${code}`), name: name.trim() }, isNew: !branch })
     await branches.resource.reload()
     emit('close')
   },

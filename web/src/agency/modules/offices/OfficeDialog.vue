@@ -25,7 +25,6 @@ const { office: number = '', name = '', kind = hasTrains ? 'rail' : 'air', scope
 
 function numberError(typed: string): string | false {
   if (!/^[A-Z]{3}\d{3}$/.test(typed)) return t('a.offices.form.numberShape')
-  // The same request would overwrite that office.
   return props.taken?.includes(typed) === true && t('a.offices.form.numberTaken')
 }
 
@@ -45,7 +44,7 @@ const form = useForm(
         scope: values.scope || undefined,
         contact: values.contact.trim(),
         ...ofKind,
-      })
+      }, !props.office)
       toast(t('c.ui.saved'))
       emit('saved', saved)
     },

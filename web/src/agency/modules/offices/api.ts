@@ -14,7 +14,7 @@ export const listOwnOffices = async (signal?: AbortSignal): Promise<OwnOffice[]>
 export async function listLentOffices(managed: Office[], signal?: AbortSignal): Promise<OwnOffice[]> {
   return (await listOwnOffices(signal)).filter(({ office }) => !managed.some((each) => each.office === office))
 }
-export const putOffice = (office: string, fields: Schemas['AgencyOfficeWish']) => put('/admin/agency/offices/{id}', { path: { id: office }, body: fields })
+export const putOffice = (office: string, fields: Schemas['AgencyOfficeWish'], isNew = false) => put('/admin/agency/offices/{id}', { path: { id: office }, isNew, body: fields })
 
 export const listGrants = async (office: string, signal?: AbortSignal): Promise<Grant[]> =>
   (await get('/admin/agency/offices/{id}/users', { path: { id: office }, signal })).grants.sort((a, b) => a.user.localeCompare(b.user))

@@ -13,7 +13,7 @@ const emit = defineEmits<{ done: [secret: ClientSecret]; close: [] }>()
 const { t } = useI18n()
 const form = useForm({ name: client?.client_id ?? '', title: client?.title ?? '' }, {
   validate: ({ name, title }) => ({ name: !client && idError(name, 3, taken), title: !title.trim() && t('c.ui.required') }),
-  submit: async ({ name, title }) => emit('done', await accessApi.saveClient(cleanId(name), title.trim())),
+  submit: async ({ name, title }) => emit('done', await accessApi.saveClient(cleanId(name), title.trim(), !client)),
 })
 </script>
 

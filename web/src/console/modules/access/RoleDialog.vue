@@ -20,7 +20,7 @@ const initial = { name: role?.name ?? '', title: role ? roleTitle(role) : '', pe
 const form = useForm(initial, {
   validate: ({ name, title }) => ({ name: !role && idError(name, 2, roles.map((each) => each.name)), title: !title.trim() && t('c.ui.required') }),
   async submit(values) {
-    await accessApi.saveRole(cleanId(values.name), values.title.trim(), values.permissions)
+    await accessApi.saveRole(cleanId(values.name), values.title.trim(), values.permissions, !role)
     emit('done')
   },
 })

@@ -76,7 +76,7 @@ it('offers a new role only permissions that the user has, and no id that is take
   await submit({ Name: 'Platform', Id: 'gate' })
   expect(view.text()).toContain('already in use')
   await submit({ Id: ' Ｐlatform-2 ' })
-  expect(save).toHaveBeenCalledExactlyOnceWith('platform-2', 'Platform', ['checkIn'])
+  expect(save).toHaveBeenCalledExactlyOnceWith('platform-2', 'Platform', ['checkIn'], true)
 })
 
 it('selects a whole group, or only what the search shows of it', async () => {
@@ -93,7 +93,7 @@ it('selects a whole group, or only what the search shows of it', async () => {
   await view.find('[type=search]').setValue('')
   expect(all.element.indeterminate).toBe(true)
   await submit({ Name: 'Door', Id: 'door' })
-  expect(save).toHaveBeenCalledWith('door', 'Door', ['checkIn'])
+  expect(save).toHaveBeenCalledWith('door', 'Door', ['checkIn'], true)
 })
 
 describe('API clients', () => {
@@ -109,7 +109,7 @@ describe('API clients', () => {
     await press('New API client')
     await submit({ 'Client id': 'kiosk', 'Purpose or owner': 'Gate 3' })
     await submit({ 'Client id': 'gate-3' })
-    expect(save).toHaveBeenCalledExactlyOnceWith('gate-3', 'Gate 3')
+    expect(save).toHaveBeenCalledExactlyOnceWith('gate-3', 'Gate 3', true)
     expect(view.find('code').text()).toBe('s3cret')
     expect(view.find('form').exists()).toBe(false)
   })

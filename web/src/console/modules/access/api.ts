@@ -12,7 +12,7 @@ export type ClientSecret = Schemas['ClientSecret']
 
 export const accessApi = {
   roles: (signal?: AbortSignal) => get('/admin/roles', { signal }),
-  saveRole: (name: string, title: string, permissions: string[]) => put('/admin/roles/{name}', { path: { name }, body: { title, permissions } }),
+  saveRole: (name: string, title: string, permissions: string[], isNew: boolean) => put('/admin/roles/{name}', { path: { name }, isNew, body: { title, permissions } }),
   deleteRole: (name: string) => remove('/admin/roles/{name}', { path: { name } }),
   requireSecondFactor: (name: string, required: boolean) => put('/admin/roles/{name}/second-factor', { path: { name }, body: { required } }),
   resetSecondFactor: (username: string) => remove('/admin/staff/{username}/second-factor', { path: { username } }),
@@ -27,6 +27,6 @@ export const accessApi = {
   acceptInvitation: (body: { token: string; username: string; password: string }) => post('/invitations/accept', { body }),
   acceptOwnInvitation: (token: string) => post('/me/invitations', { body: { token } }),
   clients: (signal?: AbortSignal) => get('/admin/clients', { signal }),
-  saveClient: (name: string, title: string) => put('/admin/clients/{name}', { path: { name }, body: { title } }),
+  saveClient: (name: string, title: string, isNew: boolean) => put('/admin/clients/{name}', { path: { name }, isNew, body: { title } }),
   deleteClient: (name: string) => remove('/admin/clients/{name}', { path: { name } }),
 }

@@ -18,18 +18,18 @@ const form = useForm<{ username: string; password: string; company: string; comm
     password: '',
     company: reseller?.company ?? '',
     commission_rate: reseller?.commission_rate ?? 0,
-    credit_limit: reseller?.credit_limit.amount ?? 0,
+    credit_limit: reseller?.credit_limit.amount,
     active: reseller?.active ?? true,
   },
   {
     validate: ({ username, commission_rate: rate, credit_limit: limit }) => ({
       username: !username.trim() && t('c.ui.required'),
       commission_rate: (rate === undefined || rate > 5000) && t('c.resellers.rateRange'),
-      credit_limit: limit === undefined && t('c.ui.required'),
+      credit_limit: reseller && limit === undefined && t('c.ui.required'),
     }),
-    async submit({ username, password, company, commission_rate = 0, credit_limit = 0, active }) {
+    async submit({ username, password, company, commission_rate = 0, credit_limit, active }) {
       const terms = { commission_rate, credit_limit, active, ...(password && { password }), ...((reseller || company) && { company }) }
-      emit('saved', await resellerApi.save(username.trim(), terms))
+      emit('saved', await resellerApi.save(username.trim(), terms, !reseller))
     },
   },
 )

@@ -10,7 +10,7 @@ export const percentText = (rate: number): string => `${rate / 100}%`
 
 export const resellerApi = {
   list: async (signal: AbortSignal) => (await get('/admin/resellers', { signal })).resellers,
-  save: (name: string, body: Schemas['ResellerTerms']) => put('/admin/resellers/{name}', { path: { name }, body }),
+  save: (name: string, body: Schemas['ResellerTerms'], isNew: boolean) => put('/admin/resellers/{name}', { path: { name }, isNew, body }),
   recordPayment: (name: string, amount: string, remark: string, key: string) =>
     post('/admin/agency/members/{name}/funds', { path: { name }, body: { kind: 'recharge', amount, remark }, key }),
   own: (signal: AbortSignal) => get('/admin/counter/account', { signal }),

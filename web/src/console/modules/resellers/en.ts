@@ -17,7 +17,7 @@ export default {
   rateHint: 'A new rate applies to new bookings only.',
   rateRange: 'Enter 0 to 50',
   creditLimit: 'Credit limit',
-  creditHint: 'How much it may owe you. With 0 it sells only what it has prepaid.',
+  creditHint: 'How much it may owe you. With 0 it sells only what it has prepaid. A new user starts with 0.',
   maySell: 'May sell',
   suspended: 'Suspended',
   suspendedText: 'Sales are suspended. Refunds still work.',

@@ -15,7 +15,7 @@ export default {
   rateHint: '新比例只适用于之后的预订。',
   rateRange: '请输入 0 到 50',
   creditLimit: '信用额度',
-  creditHint: '允许欠款的上限。填 0 则只能使用预付款。',
+  creditHint: '允许欠款的上限。为 0 时只能使用预付款，新用户默认为 0。',
   maySell: '允许售票',
   suspended: '已暂停',
   suspendedText: '售票已暂停，退票不受影响。',

@@ -14,9 +14,13 @@ const draft = useWorkingDraft()
 const pricing = usePricing()
 const value = reactive<{ from?: string; permille?: number; step?: number }>({ step: pricing.fareSettings?.rounding_step })
 
+// A second attempt may replace the price change that the first one saved, but no other.
+const savedHere = new Map<string, string>()
+
 async function save() {
   const from = value.from ?? ''
-  await draft.save('fare-periods', from, { permille: value.permille, rounding_step: value.step }, (await draft.find('fare-periods', from))?.etag)
+  const { etag } = await draft.save('fare-periods', from, { permille: value.permille, rounding_step: value.step }, savedHere.get(from))
+  savedHere.set(from, etag)
   if (!value.permille) return
   const [fares, areaFares, conditional, rates, bands] = await Promise.all([draft.all('fares'), draft.all('area-fares'), draft.all('conditional-fares'), draft.all('rates'), draft.all('bands')])
   // A price that the draft has set already stays, so a second attempt raises none twice.
