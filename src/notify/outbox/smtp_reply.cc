@@ -20,9 +20,20 @@ bool has_marker(std::string_view reply, std::initializer_list<std::string_view> 
   });
 }
 
+bool is_mailbox_full(std::string_view reply) {
+  return has_marker(reply, {"5.2.2 ", "4.2.2 ", "mailbox full"});
+}
+
+// Exchange Online files each email under Sent Items, and later throttles a sender who goes on.
+bool is_sender_mailbox_full(smtp_stage stage, std::string_view reply) {
+  return has_marker(reply, {"5.2.251 "}) ||
+         (is_mailbox_full(reply) &&
+          (stage < smtp_stage::recipient || has_marker(reply, {"storedrv.submission"})));
+}
+
 bool is_recipient_busy(std::string_view reply) {
-  return has_marker(reply, {"5.2.2 ", "4.2.2 ", "mailbox full", "greylist",
-                            "receiving mail at a rate"});  // Gmail
+  return is_mailbox_full(reply) ||
+         has_marker(reply, {"greylist", "receiving mail at a rate"});  // Gmail
 }
 
 bool is_account_limit(std::string_view reply) {
@@ -83,6 +94,9 @@ smtp_verdict judge_smtp_failure(smtp_stage stage, std::string_view reply) {
   auto const is_bad_address =
       stage >= smtp_stage::recipient && has_marker(text, {"5.1.1 ", "5.1.2 "});
   if (!is_bad_address) {
+    if (is_sender_mailbox_full(stage, text)) {
+      return {.because = server, .fault = failure_reason::not_permitted};
+    }
     if (is_recipient_busy(text)) return {};
     if (is_account_limit(text)) return {.because = server, .fault = failure_reason::not_permitted};
     if (is_connection_limit(text))
