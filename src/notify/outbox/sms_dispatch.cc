@@ -8,6 +8,18 @@ namespace {
 
 constexpr auto kMayHaveBeenSent = "the provider gave no clear answer, so it may have been sent";
 
+// A refusal that is about neither the account nor a limit may be about this one text. The queue
+// then lets the booking's later texts pass it.
+receipt for_the_queue(receipt got, receipt::outcome if_unclear) {
+  using enum receipt::obstacle;
+  if (got.because == unclear) return {.is = if_unclear, .said = kMayHaveBeenSent};
+  if (got.is == receipt::outcome::try_again && got.because == recipient &&
+      got.retry_after == milliseconds{0}) {
+    got.because = unclear;
+  }
+  return got;
+}
+
 }  // namespace
 
 delivery sms_dispatch::route(letter about, std::string sender, std::string const& last_response) {
@@ -30,9 +42,7 @@ delivery sms_dispatch::route(letter about, std::string sender, std::string const
     }
     provider->send(sms_of(message, translated(from, message.in)),
                    [if_unclear, then = std::move(done)](receipt got) mutable {
-                     then(got.because == receipt::obstacle::unclear
-                              ? receipt{.is = if_unclear, .said = kMayHaveBeenSent}
-                              : std::move(got));
+                     then(for_the_queue(std::move(got), if_unclear));
                    });
   };
   return {.destination = std::move(destination), .send = std::move(send)};

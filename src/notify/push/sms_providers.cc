@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <utility>
+#include <vector>
 
 #include <boost/json.hpp>
 
@@ -11,6 +12,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/form.h"
+#include "platform/text/gsm_text.h"
 #include "platform/text/json_members.h"
 
 namespace chepiao::channels {
@@ -24,7 +26,8 @@ using sms_response = std::expected<outbound::answer, outbound::no_answer>;
 
 struct sms_protocol {
   reply_form replies;
-  std::string_view id_field;  // in every response that accepts a message
+  std::string_view id_field;                    // in every response that accepts a message
+  std::vector<std::string_view> account_codes;  // the starts of those that stop every message
   std::function<outbound::call(outbound::sms const&)> call;
 };
 
@@ -44,6 +47,14 @@ bool may_have_been_sent(sms_response const& got, sms_protocol const& protocol) {
   auto const body = parse_object(got->body).value_or(boost::json::object{});
   return (got->status / 100 == 2 || got->status == 504) && !body.contains(protocol.replies.code) &&
          !body.contains(protocol.id_field);
+}
+
+bool stops_every_message(sms_response const& got,
+                         std::string_view said,
+                         sms_protocol const& protocol) {
+  return !got || got->status > 400 ||
+         std::ranges::any_of(protocol.account_codes,
+                             [&](std::string_view code) { return said.starts_with(code); });
 }
 
 void record_sms_outcome(service_failures& failures,
@@ -71,6 +82,8 @@ auto sms_sender(sms_protocol protocol, sms_dependencies const& deps) {
                          outcome = {.is = outbound::receipt::outcome::try_again,
                                     .said = got ? "unexpected response" : outcome.said,
                                     .because = outbound::receipt::obstacle::unclear};
+                       } else if (stops_every_message(got, outcome.said, *shared)) {
+                         outcome.because = outbound::receipt::obstacle::server;
                        }
                        outcome.said = shortened_utf16(
                            outbound::with_phones_masked(redacted(outcome.said)), kSmsResponseMax);
@@ -79,6 +92,10 @@ auto sms_sender(sms_protocol protocol, sms_dependencies const& deps) {
                        then(std::move(outcome));
                      });
   };
+}
+
+bool is_mainland_number(std::string_view number) {
+  return number.starts_with("+86");
 }
 
 // A variable may hold no link, and none may occur twice. So a template has the address of the page
@@ -96,29 +113,51 @@ std::string aliyun_template_parameters(outbound::sms const& message) {
 
 // https://help.aliyun.com/zh/sms/developer-reference/api-dysmsapi-2017-05-25-sendsms
 outbound::sms_service aliyun_sms(aliyun_sms_settings settings, sms_dependencies const& deps) {
-  auto takes_watch_news = [has = settings.templates.contains(outbound::sms_kind::watch)](auto) {
-    return has;
+  auto const has_template = [&](outbound::sms_kind kind) {
+    return [in_mainland = settings.mainland.contains(kind),
+            abroad = settings.international.contains(kind)](std::string_view to) {
+      return is_mainland_number(to) ? in_mainland : abroad;
+    };
   };
+  auto const accepts = has_template(outbound::sms_kind::code);
+  auto const takes_watch_news = has_template(outbound::sms_kind::watch);
   auto call = [with = std::move(settings), deps](outbound::sms const& message) {
+    auto const is_mainland = is_mainland_number(message.to);
+    auto const& templates = is_mainland ? with.mainland : with.international;
     // Digits only, with a country code only outside mainland China.
-    auto const number = message.to.substr(message.to.starts_with("+86") ? 3 : 1);
+    auto const number = message.to.substr(is_mainland ? 3 : 1);
     return aliyun_rpc_call(with.account,
                            {{"Action", "SendSms"},
                             {"PhoneNumbers", number},
                             {"SignName", with.sign_name},
-                            {"TemplateCode", with.templates.at(message.kind)},
+                            {"TemplateCode", templates.at(message.kind)},
                             {"TemplateParam", aliyun_template_parameters(message)}},
                            deps.time.now(), deps.random);
   };
-  auto replies = sms_replies(
-      {.code = "Code",
-       .fine = "OK",
-       .words = "Message",
-       .rules = {{.code = "isv.BUSINESS_LIMIT_CONTROL", .retry_after = seconds{60}}}},
-      {"isv.MOBILE_NUMBER_ILLEGAL", "isv.BLACK_KEY_CONTROL_LIMIT", "isv.PARAM_LENGTH_LIMIT",
-       "isv.PARAM_NOT_SUPPORT_URL", "isv.INVALID_JSON_PARAM"});
-  return {.send = sms_sender({std::move(replies), "BizId", std::move(call)}, deps),
+  auto replies =
+      sms_replies({.code = "Code",
+                   .fine = "OK",
+                   .words = "Message",
+                   .rules = {{.code = "isv.BUSINESS_LIMIT_CONTROL", .retry_after = seconds{60}}}},
+                  {"isv.MOBILE_NUMBER_ILLEGAL", "isv.BLACK_KEY_CONTROL_LIMIT",
+                   "isv.PARAM_LENGTH_LIMIT", "isv.PARAM_NOT_SUPPORT_URL", "isv.INVALID_JSON_PARAM",
+                   "isv.SMS_CONTENT_ILLEGAL", "isv.TEMPLATE_PARAMS_ILLEGAL"});
+  auto account_codes = std::vector<std::string_view>{"isp.",
+                                                     "isv.ACCOUNT_",
+                                                     "isv.AMOUNT_NOT_ENOUGH",
+                                                     "isv.OUT_OF_SERVICE",
+                                                     "isv.PRODUCT_UN",
+                                                     "isv.DAY_LIMIT_CONTROL",
+                                                     "isv.MONTH_LIMIT_CONTROL",
+                                                     "isv.SMS_SIGN",
+                                                     "InvalidAccessKeyId",
+                                                     "InvalidTimeStamp",
+                                                     "SignatureDoesNotMatch",
+                                                     "Throttling"};
+  return {.send = sms_sender(
+              {std::move(replies), "BizId", std::move(account_codes), std::move(call)}, deps),
           .news_characters_max = kAliyunVariableMax,
+          .accepts = accepts,
           .takes_watch_news = takes_watch_news};
 }
 
@@ -135,13 +174,17 @@ outbound::sms_service twilio_sms(twilio_settings settings, sms_dependencies cons
                     {"Accept", "application/json"}},
         .body = to_form({{"To", message.to},
                          {is_service ? "MessagingServiceSid" : "From", with.from},
-                         {"Body", message.text}})};
+                         {"Body", gsm_text(message.text)}})};
   };
-  // An invalid number, an opt-out, no route, a landline, and a text that is too long.
+  // An invalid number, an opt-out, no route, two kinds of landline, and a text that is too long.
   auto replies = sms_replies({.code = "code", .words = "message"},
-                             {"21211", "21610", "21612", "21614", "21617"});
-  return {.send = sms_sender({std::move(replies), "sid", std::move(call)}, deps),
-          .news_characters_max = kTwilioNewsMax};
+                             {"21211", "21610", "21612", "21614", "21635", "21617"});
+  // Three faults of the sender, a country that is switched off, and a trial account.
+  auto account_codes = std::vector<std::string_view>{"21212", "21606", "21659", "21408", "21608"};
+  return {.send = sms_sender({std::move(replies), "sid", std::move(account_codes), std::move(call)},
+                             deps),
+          .news_characters_max = kTwilioNewsMax,
+          .accepts = [](std::string_view) { return true; }};
 }
 
 }  // namespace chepiao::channels

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <string>
 
 #include "notify/outbox/sms.h"
@@ -9,7 +10,7 @@
 #include "platform/http_client/caller.h"
 #include "platform/runtime/service_failures.h"
 
-// The SMS providers. Their services lack the operator's limits, which the caller sets.
+// The SMS providers. Their services lack the operator's limits, which the caller adds.
 namespace chepiao::channels {
 
 // All of these outlive the service and its calls.
@@ -20,10 +21,16 @@ struct sms_dependencies {
   service_failures* failures = nullptr;  // gets those that are not about one message
 };
 
+// One for each kind, or none at all. Only that for watch jobs is optional.
+using aliyun_templates = std::map<outbound::sms_kind, std::string>;
+
+// Aliyun approves a template either for mainland China or for the rest of the world, which includes
+// Hong Kong, Macao and Taiwan. The service accepts only the numbers that it has templates for.
 struct aliyun_sms_settings {
   aliyun_account account;
   std::string sign_name;
-  std::map<outbound::sms_kind, std::string> templates;  // one for each kind
+  aliyun_templates mainland;
+  aliyun_templates international;
 };
 outbound::sms_service aliyun_sms(aliyun_sms_settings, sms_dependencies const&);
 

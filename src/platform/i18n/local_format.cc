@@ -29,6 +29,7 @@ struct conventions {
   char const* locale;
   std::string_view date;
   std::string_view numeric_date;
+  std::string_view short_time;
   std::string_view hours;
   std::string_view minutes;
   char decimal_mark;
@@ -37,11 +38,11 @@ struct conventions {
 
 conventions const& conventions_of(language in) {
   static constexpr auto kAll = std::to_array<conventions>({
-      {"zh_CN", "y年M月d日（EEE）", "y-MM-dd", "小时", "分钟", '.', true},
-      {"en", "EEE d MMM y", "y-MM-dd", " h", " min", '.', true},
-      {"de", "EEE, d. MMM y", "dd.MM.y", " Std.", " Min.", ',', false},
-      {"fr", "EEE d MMM y", "dd/MM/y", " h", " min", ',', false},
-      {"es", "EEE, d MMM y", "dd/MM/y", " h", " min", ',', false},
+      {"zh_CN", "y年M月d日（EEE）", "y-MM-dd", "M月d日HH:mm", "小时", "分钟", '.', true},
+      {"en", "EEE d MMM y", "y-MM-dd", "d MMM HH:mm", " h", " min", '.', true},
+      {"de", "EEE, d. MMM y", "dd.MM.y", "d. MMM HH:mm", " Std.", " Min.", ',', false},
+      {"fr", "EEE d MMM y", "dd/MM/y", "d MMM HH:mm", " h", " min", ',', false},
+      {"es", "EEE, d MMM y", "dd/MM/y", "d MMM HH:mm", " h", " min", ',', false},
   });
   return enum_entry(kAll, in);
 }
@@ -124,6 +125,15 @@ std::string local_time(instant at, seconds utc_offset, language in) {
 std::string numeric_time(instant at, seconds utc_offset, language in) {
   return formatted_date(at.time_since_epoch() + utc_offset,
                         fmt::format("{} HH:mm", conventions_of(in).numeric_date), in);
+}
+
+std::string short_time(instant at, seconds utc_offset, language in) {
+  return formatted_date(at.time_since_epoch() + utc_offset,
+                        std::string{conventions_of(in).short_time}, in);
+}
+
+std::string clock_time(instant at, seconds utc_offset) {
+  return formatted_date(at.time_since_epoch() + utc_offset, "HH:mm", language::en);
 }
 
 std::string local_duration(milliseconds span, language in) {

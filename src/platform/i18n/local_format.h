@@ -28,6 +28,10 @@ std::string numeric_date(service_day, language);
 std::string local_time(instant, seconds utc_offset, language);
 // numeric_date() and "07:00".
 std::string numeric_time(instant, seconds utc_offset, language);
+// Without the year and the weekday: "23 Nov 07:00", "11月23日07:00".
+std::string short_time(instant, seconds utc_offset, language);
+// "07:00"
+std::string clock_time(instant, seconds utc_offset);
 // "2 h 5 min", "2小时5分钟"; rounded up.
 std::string local_duration(milliseconds, language);
 

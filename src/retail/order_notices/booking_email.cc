@@ -101,8 +101,7 @@ outbound::letter booking_email(booking_update const& update,
       .in = to.speaks,
       .kind = update.kind(),
       .facts = {{"order", to_text(order.order)}, {"reference", to_text(reference_of(booking))}},
-      .deadline = order.expires_at,
-      .content = booking_mail::compose({update, schedule, buyers, to.speaks}, link)};
+      .deadline = order.expires_at};
   // Its note speaks of a journey.
   if (link.has_token && !update.readers_booking().orders.front().card) {
     out.facts[outbound::kOrderLinkFact] = link.address;
@@ -111,9 +110,10 @@ outbound::letter booking_email(booking_update const& update,
     out.facts[outbound::kTestFact] = "true";
   }
   if (outbound::is_phone_number(to.address)) {
-    out.facts.merge(booking_mail::sms_facts({update, schedule, buyers, to.speaks}));
+    booking_mail::write_as_text(out, {update, schedule, buyers, to.speaks}, link.address);
     return out;
   }
+  out.content = booking_mail::compose({update, schedule, buyers, to.speaks}, link);
   // The PDF of a gift card has its code.
   auto const is_secret =
       order.card && order.card->terms.kind == product_kind::gift_card && !buyers.voucher_code;

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -66,6 +65,11 @@ struct headline {
   std::string sentence;
 };
 
+headline headline_for(draft const&, order_news const&);
+// The trains that the news of this kind is about, each once, by departure.
+std::vector<ticket_route> trains_in(booking_update const&, letter_kind);
+std::string seat_name(draft const&, held_ticket const&, leg_facts const&);
+
 // For the sale, copy or refund of a pass or a gift card.
 headline card_headline(draft const&, order_news const&, card_terms const&);
 // The booking's pass or gift card, if it is one.
@@ -75,8 +79,8 @@ void add_credit(draft&);
 
 // The greeting, the subject and what happened.
 void add_news(draft&);
-// The subject in parts, for the template of a text message.
-std::map<std::string, std::string> sms_facts(draft const&);
+// Gives a letter to a phone its content, and the facts for a provider's template.
+void write_as_text(outbound::letter&, draft const&, std::string const& link);
 // What is wrong with each journey, and its remedies. True if the buyer has to choose one.
 bool add_options(draft&);
 // The current journeys, or what a waitlist request is for.

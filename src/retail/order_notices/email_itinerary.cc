@@ -15,7 +15,6 @@
 #include "sales/offer/extra_seats.h"
 
 namespace chepiao::booking_mail {
-namespace {
 
 std::string seat_name(draft const& d, held_ticket const& ticket, leg_facts const& leg) {
   switch (ticket.place) {
@@ -33,6 +32,8 @@ std::string seat_name(draft const& d, held_ticket const& ticket, leg_facts const
   }
   std::unreachable();
 }
+
+namespace {
 
 std::string class_name(draft const& d, place_class_id id) {
   auto const& all = d.schedule.place_classes;

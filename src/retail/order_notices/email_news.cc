@@ -239,6 +239,8 @@ headline import_headline(draft const& d, order_id order) {
   return {d.say("email.subject.imported", values), d.say("email.news.imported", values)};
 }
 
+}  // namespace
+
 headline headline_for(draft const& d, order_news const& news) {
   if (news.is_sale() && d.update.order(news.order).is_opening && d.buyers.former_reference) {
     return import_headline(d, news.order);
@@ -323,7 +325,6 @@ headline headline_for(draft const& d, order_news const& news) {
   return news.tickets.empty() ? waitlist_headline(d, news) : train_headline(d, news);
 }
 
-// The trains that the news of this kind is about, each once, by departure.
 std::vector<ticket_route> trains_in(booking_update const& update, letter_kind kind) {
   auto out = std::vector<ticket_route>{};
   auto const add = [&](ticket_route const& route) {
@@ -349,6 +350,8 @@ std::vector<ticket_route> trains_in(booking_update const& update, letter_kind ki
                            [](ticket_route const& each) { return each.current().from.at; });
   return out;
 }
+
+namespace {
 
 // Who the news of this kind is about on that train; empty if that is the whole party.
 std::string only_for(draft const& d, letter_kind kind, leg_facts const& train) {
@@ -422,15 +425,6 @@ std::string key_fact(draft const& d, letter_kind kind, ticket_route const& route
 }
 
 }  // namespace
-
-std::map<std::string, std::string> sms_facts(draft const& d) {
-  auto const& first = d.update.news.front();
-  auto const named = trains_in(d.update, first.kind);
-  auto const headline = headline_for(d, first).subject;
-  if (named.empty()) return {{outbound::kHeadlineFact, headline}};
-  return {{outbound::kHeadlineFact, headline + late_start_of(d, first, named.front()).delay},
-          {outbound::kJourneyFact, local_journey(d.schedule, named.front().current(), d.in)}};
-}
 
 void add_news(draft& d) {
   auto const& first = d.update.news.front();

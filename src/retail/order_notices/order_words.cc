@@ -60,6 +60,16 @@ std::string local_journey(timetable const& schedule,
          local_time(leg.from.at, leg.from.utc_offset, language);
 }
 
+std::string short_journey(timetable const& schedule,
+                          leg_facts const& leg,
+                          outbound::language language) {
+  if (leg.numbers.empty()) {
+    return local_date(leg.departure.day, language);
+  }
+  return short_time(leg.from.at, leg.from.utc_offset, language) + " " +
+         train_and_stations(schedule, leg, language);
+}
+
 leg_facts waitlisted_leg(std::span<waiting_wish const> choices,
                          std::optional<departure_id> departure) {
   auto const named = std::ranges::find_if(

@@ -16,6 +16,8 @@ namespace chepiao {
 std::string journey_of(timetable const&, leg_facts const&, outbound::language);
 // The same for emails: "G1 Aton – Bton, Mon 23 Nov 2026, 07:00".
 std::string local_journey(timetable const&, leg_facts const&, outbound::language);
+// For a text message, with the time first: "23 Nov 07:00 G1 Aton – Bton".
+std::string short_journey(timetable const&, leg_facts const&, outbound::language);
 
 // A waitlist request's choice on this departure, or else its first. Requires that it has one.
 leg_facts waitlisted_leg(std::span<waiting_wish const>, std::optional<departure_id>);

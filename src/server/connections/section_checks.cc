@@ -127,9 +127,10 @@ test_failure run_test(section const& of,
       return test_mail(read_mail(values, client, with.time), options.send_to, client, with);
     case section_id::sms: {
       auto const provider = read_sms(values, {client, with.time, with.random});
+      check_sms_countries(values);
       // Every call costs money, so saving sends nothing unless it names a number.
       if (options.is_saved && options.send_to.empty()) return std::nullopt;
-      return send_test_sms(provider, options.send_to, with);
+      return send_test_sms(provider, values, options.send_to, with);
     }
     case section_id::stripe:
     case section_id::alipay:

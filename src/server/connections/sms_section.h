@@ -11,9 +11,13 @@ namespace chepiao::app::connections {
 
 outbound::sms_service read_sms(field_values const&, channels::sms_dependencies const&);
 
-// Sends a code that opens nothing, because a provider may send only approved templates. Blocks.
-// Returns the cause if it fails.
+// That there are templates for each allowed country. Stored values may lack them.
+void check_sms_countries(field_values const&);
+
+// Sends a code that opens nothing, and a sample with each other template that the provider has for
+// the number. Blocks. Returns the cause if one fails.
 std::optional<std::string> send_test_sms(outbound::sms_service const&,
+                                         field_values const&,
                                          std::string const& typed_number,
                                          reader_context const&);
 

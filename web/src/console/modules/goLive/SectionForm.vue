@@ -71,6 +71,7 @@ function errorAt(name: string): string | undefined {
   if (attempted.value && emptyFields.value.includes(name)) return t('c.ui.required')
   if (problem.value?.field !== name) return undefined
   if (problem.value.code === 'secret_required') return t('c.goLive.enterAgain')
+  if (section.name === 'sms' && name.endsWith('_template')) return t('c.ui.required')
   if (section.name === 'sms' && name !== 'address') return t(name === 'send_to' ? 'c.goLive.invalid.sms_send_to' : 'c.goLive.checkField')
   const key = `c.goLive.invalid.${section.fields.some((each) => each.name === name && each.type === 'url') ? 'url' : name}`
   return t(te(key) ? key : 'c.goLive.checkField')

@@ -1,5 +1,5 @@
 const fieldsOf = {
-  aliyun: ['access_key_id', 'access_key_secret', 'sign_name', 'code_template', 'booking_template', 'journey_template', 'watch_template'],
+  aliyun: ['access_key_id', 'access_key_secret', 'sign_name', 'code_template', 'booking_template', 'journey_template', 'watch_template', 'international_code_template', 'international_booking_template', 'international_journey_template', 'international_watch_template'],
   twilio: ['account_sid', 'auth_token', 'from'],
 }
 
