@@ -38,7 +38,7 @@ operations:
   sendSmsCode:
     route: POST /api/v1/sms-codes
     summary: Text a code to a phone
-    description: Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries, and replaces earlier ones. An account
+    description: Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries. Using one ends the others. An account
       with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`),
       by country (`phone_not_reachable`) and by day (`sms_unavailable`).
     access: public
@@ -53,7 +53,7 @@ operations:
   signInByPhone:
     route: POST /api/v1/phone-sign-ins
     summary: Sign in with a texted code
-    description: A number's first sign-in creates its account. Staff cannot sign in this way.
+    description: A number's first sign-in creates its account; see `new_account`. Staff cannot sign in this way.
     access: public
     priority: hold
     rateLimit: sign_in
@@ -61,11 +61,11 @@ operations:
     body: PhoneSignIn
     responses:
       201: {description: A renewable session., schema: ProviderSession}
-    errors: [BadRequest, WrongCredentials, ChallengeRequired, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, WrongCredentials, ChallengeRequired, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   changeSignInPhone:
     route: PUT /api/v1/me/sign-in-phone
-    summary: Change the number that I sign in with
+    summary: Link or change the number that I sign in with
     access: person
     permission: {zh: 更换登录手机号, en: Change own sign-in number, roles: [customer]}
     body: SignInPhoneChange
@@ -479,6 +479,10 @@ schemas:
       sms_code: {type: string, maxLength: 16, x-max-bytes: 16}
       code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
       language: {type: string, enum: [zh, en, de, fr, es], description: Of a new account's messages.}
+      new_account:
+        type: boolean
+        description: Whether a number without an account gets one. If absent it does, unless a customer has typed the number into a profile.
+          Otherwise the response is `phone_not_linked`, and the code stays valid.
 
   SignInPhoneChange:
     type: object
@@ -493,7 +497,7 @@ schemas:
     type: object
     required: [username, password]
     properties:
-      username: {type: string, description: Username., maxLength: 64, x-max-bytes: 64}
+      username: {type: string, description: "The username, or a verified email address.", maxLength: 254, x-max-bytes: 1024}
       password: {type: string, description: Password., maxLength: 128, x-max-bytes: 1024}
       code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
       renewable: {type: boolean, default: false, description: Tokens that are refreshed instead of one for half a day.}
@@ -508,6 +512,7 @@ schemas:
       refresh_token:
         type: string
         description: "Of a renewable session: for `POST /api/v1/sessions/refresh` when the token has expired. Keep it where only you read it."
+      username: {type: string, description: Only after a sign-in with an email address.}
 
   Refresh:
     type: object

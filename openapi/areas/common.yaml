@@ -587,6 +587,8 @@ schemas:
             sms_code_invalid,
             phone_taken,
             phone_signs_in,
+            phone_not_linked,
+            traveller_exists,
             name_change_closed,
             ask_seller,
             choose_passengers,

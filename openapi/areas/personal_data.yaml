@@ -32,11 +32,16 @@ operations:
     access: person
     permission: {zh: 添加常用乘车人, en: Add a saved traveller, roles: [customer]}
     askedAgain: same
-    parameters: []
+    parameters:
+      - name: replace
+        in: query
+        required: false
+        description: Replaces a saved traveller who has this document, and another name or type. Without it, that is `traveller_exists`.
+        schema: {type: boolean, default: false}
     body: NewPassenger
     responses:
       201: {description: "Saved. The same person is not added twice. `on_lap` is ignored, and `extras` and `pass_id` are refused.", schema: KnownTraveller}
-    errors: [BadRequest, Unauthenticated, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   removeTraveller:
     route: DELETE /api/v1/me/travellers/{id}
@@ -62,6 +67,7 @@ operations:
   setPhone:
     route: PUT /api/v1/me/phone
     summary: Set my phone number
+    description: It does not sign in. `PUT /api/v1/me/sign-in-phone` sets and replaces one that does.
     access: person
     permission: {zh: 设置手机号, en: Set own phone number, roles: [customer]}
     parameters: []

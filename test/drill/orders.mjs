@@ -53,10 +53,12 @@ async function travellers(check, { get, post, leg, buy }) {
   const names = async () => (await get('me/travellers')).travellers.map(({ name }) => name).join()
   const order = await buy(await leg(9), [named('Frist Typo')])
   for (const name of ['Secnod Typo', 'Right Name', 'Frist Typo']) {
-    const saved = await post('me/travellers', named(name))
+    const saved = await post('me/travellers?replace=true', named(name))
     check(`a traveller is corrected to ${name}`, saved.status === 201 && (await names()) === name, await names())
   }
-  await post('me/travellers', named('Right Name'))
+  const other = await post('me/travellers', named('Right Name'))
+  check('but not replaced unasked', other.body.code === 'traveller_exists' && (await names()) === 'Frist Typo', other.text)
+  await post('me/travellers?replace=true', named('Right Name'))
   check('a sold ticket keeps its name', (await get(`orders/${order.order_id}`)).tickets[0].passenger.name === 'Frist Typo')
 }
 

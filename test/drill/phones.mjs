@@ -1,6 +1,7 @@
 // Text messages, and the accounts and guests that have a phone number in place of an email address.
 import { until } from '../cluster/wait.mjs'
-import { smsSecrets } from '../sms/providers.mjs'
+import { internationalTemplates, smsSecrets } from '../sms/providers.mjs'
+import { trains } from './email-shop.mjs'
 import { outcomeOf, PhoneShop, site } from './phone-shop.mjs'
 import { newFolder, removeFolder } from './server.mjs'
 
@@ -19,6 +20,10 @@ async function setUp(shop) {
   shop.same('a missing template is named', (await test('aliyun', { journey_template: '' })).body.field, 'journey_template')
   shop.check('a wrong key fails the test, with the cause', (await test('aliyun', { access_key_secret: 'wrong' })).text.includes('SignatureDoesNotMatch'))
   shop.check('so does a refusal inside HTTP 200', (await test('aliyun', { sign_name: 'Other' })).text.includes('isv.SMS_SIGNATURE_ILLEGAL'))
+
+  const swapped = await test('aliyun', { journey_template: 'SMS_42' })
+  shop.check('each template is tried, and the wrong one named', swapped.text.includes('SMS_42: isv.TEMPLATE_MISSING_PARAMETERS'), swapped.text)
+  shop.same('another country needs templates of its own', (await test('aliyun', { countries: 'CN, HK' })).body.field, 'international_code_template')
 
   const passed = await test('aliyun')
   const { fields } = shop.sms.requests.at(-1)
@@ -82,6 +87,70 @@ async function aliyunGuests(shop) {
   shop.same('and opens the booking once', [await opens(shop, (await find(order.reference, code)).body.token), outcomeOf(await find(order.reference, code))], [order.order_id, 'sms_code_invalid'])
 }
 
+async function news(shop) {
+  await shop.connect('twilio')
+  const readers = Object.fromEntries(['zh', 'en', 'de', 'fr', 'es'].map((language) => [language, shop.newNumber()]))
+  const legs = await shop.route(8, 'K3')
+  await shop.announce(legs[0], 'platform', { station: 'HAR', platform: '1' })
+  for (const [language, phone] of Object.entries(readers)) await shop.buyFor(await shop.phoneGuest(phone, language), legs)
+  let count = 1
+  const all = () => Promise.all(Object.values(readers).map((phone) => shop.sms.message(phone, count)))
+  async function after(step, what, ...figures) {
+    await all()
+    ++count
+    await step()
+    const texts = (await all()).map(({ text, variables }) => text?.replace(/ https:.*/, '') ?? `${variables.news} | ${variables.journey}`)
+    shop.check(what, texts.every((text) => figures.every((each) => text.includes(each))), texts.join('\n'))
+    return texts
+  }
+  const delay = (minutes) => () => shop.announce(legs[0], 'delay', { minutes })
+  await after(delay(50), 'a delay says how late, and when', '50', '11:50', '11:00')
+  await after(() => shop.announce(legs[0], 'platform', { station: 'HAR', platform: '7b' }), 'a new platform is named', '7b')
+  await after(delay(0), 'a train that is on time again', '11:00')
+  await after(() => shop.publish({ ...trains, K3: ['HAR', '11:40', 'MIL', '13:55'] }), 'a new schedule gives the new times', '11:40', '13:55')
+  const latin = Object.values(readers).slice(1).flatMap(shop.sms.to).map(({ text }) => text).join('')
+  shop.same('only Chinese is sent as Unicode', latin.match(/[^ -~£¥èéùìòÇØøÅåÆæßÉ¤¡ÄÖÑÜ§¿äöñüà€]/g), null)
+
+  await shop.connect('aliyun')
+  const [chinese] = await after(delay(135), "Aliyun's variables keep the departure's time", '11:40 K3')
+  shop.check('and a Chinese one is whole', /晚点约2小时15分钟，预计13:55发车 \| \d+月\d+日11:40 K3 海港 – 磨坊$/.test(chinese), chinese)
+}
+
+async function refusedTexts(shop) {
+  async function buyer(days) {
+    const [phone, legs] = [shop.newNumber(), await shop.route(days, 'K1')]
+    await shop.buyFor(await shop.phoneGuest(phone, 'zh'), legs)
+    await shop.sms.message(phone, 1)
+    return { phone, announce: (...what) => shop.announce(legs[0], ...what) }
+  }
+  const illegal = await buyer(9)
+  await illegal.announce('messages', { text: '请联系司机13900139000' })
+  await illegal.announce('cancel')
+  shop.check('content that Aliyun refuses holds up no cancellation', (await shop.sms.message(illegal.phone, 2)).variables.news.includes('停运'))
+
+  const unknown = await buyer(10)
+  shop.sms.faults.set(unknown.phone, ({ fields }) => (fields.TemplateParam.includes('北门') ? [200, { Code: 'isv.NOT_IN_ANY_LIST' }] : undefined))
+  await unknown.announce('messages', { text: '请走北门' })
+  const refusals = (n) => until(`refusal ${n}`, async () => (await shop.must('GET', 'admin/letters?status=waiting')).letters.some((each) => each.attempts >= n && each.said.includes('NOT_IN_ANY_LIST')))
+  await refusals(1)
+  await unknown.announce('delay', { minutes: 20 })
+  await refusals(2)
+  await unknown.announce('cancel')
+  shop.check('nor does a refusal that no list has', (await shop.sms.message(unknown.phone, 3)).variables.news.includes('停运'))
+
+  const hongKong = '+85251234567'
+  await shop.connect('aliyun', { countries: 'CN, HK', ...internationalTemplates })
+  await shop.buyFor(await shop.phoneGuest(hongKong, 'zh'), await shop.route(11, 'K1'))
+  shop.same('a number in Hong Kong gets the international template', (await shop.sms.message(hongKong, 1)).template, 'SMS_13')
+
+  await shop.connect('twilio')
+  const landline = shop.newNumber()
+  shop.sms.faults.set(landline, () => [400, { code: 21635, message: 'cannot be a landline', status: 400 }])
+  const order = await shop.buyFor(await shop.phoneGuest(landline), await shop.route(11, 'K1'))
+  await until('a landline is given up', () => shop.listed('failed', order))
+  await shop.connect('aliyun')
+}
+
 async function providerFailures(shop) {
   const legs = await shop.route(5, 'K1')
   async function buyWith(reply) {
@@ -117,7 +186,7 @@ async function accounts(shop) {
   const attempts = await Promise.all([1, 2, 3].map(() => shop.signIn(phone, code)))
   shop.same('a code signs in once', attempts.map(outcomeOf).sort(), [201, 'sms_code_invalid', 'sms_code_invalid'])
   const { token, username } = attempts.find(({ status }) => status === 201).body
-  shop.check('to a new account, not one whose profile only names the number', username !== 'operator' && (await shop.must('GET', 'me', undefined, token)).sign_in_phone === phone)
+  shop.check('to a new account, not to the member of staff whose profile names the number', username !== 'operator' && (await shop.must('GET', 'me', undefined, token)).sign_in_phone === phone)
   for (let i = 0; i < 5; ++i) await shop.signIn(guessed, other(guessedCode))
   shop.same('five wrong tries end a code', outcomeOf(await shop.signIn(guessed, guessedCode)), 'sms_code_invalid')
   shop.same('a number gets one code a minute, from any network', outcomeOf(await shop.askCode(phone, '127.0.2.1')), 'too_many_codes')
@@ -130,13 +199,13 @@ async function accounts(shop) {
 
   await shop.passMinutes(11)
   shop.same('an old code is refused', outcomeOf(await shop.signIn(slow, slowCode)), 'sms_code_invalid')
-  const replaced = await shop.code(slow)
+  const first = await shop.code(slow)
   const again = (await shop.signIn(phone, await shop.code(phone))).body
   shop.same('the next sign-in finds the same account', again.username, username)
 
   await shop.passMinutes(2)
   const newest = await shop.code(slow)
-  shop.same('a new code replaces the last', [outcomeOf(await shop.signIn(slow, replaced)), outcomeOf(await shop.signIn(slow, newest))], ['sms_code_invalid', 201])
+  shop.same('a second code leaves the first valid, and using one ends both', [outcomeOf(await shop.signIn(slow, first)), outcomeOf(await shop.signIn(slow, newest))], [201, 'sms_code_invalid'])
   const [password, sms_code] = [await shop.code(phone), await shop.code(next)]
   const change = (shown) => shop.as(again.token, 'PUT', 'me/sign-in-phone', { phone: next, sms_code, password: shown })
   shop.same('a new number needs a code to both', [outcomeOf(await change(other(password))), outcomeOf(await change(password))], ['wrong_credentials', 204])
@@ -152,6 +221,36 @@ async function accounts(shop) {
   await shop.code(slow)
   await shop.passMinutes(2)
   shop.same('a number gets five codes an hour', outcomeOf(await shop.askCode(slow)), 'too_many_codes')
+}
+
+async function linking(shop) {
+  const [phone, claimed, unknown] = [1, 2, 3].map(() => shop.newNumber())
+  const password = 'drill-password-1'
+  async function register(username, typed) {
+    await shop.must('POST', 'accounts', { username, password, email: `${username}@example.org` }, null)
+    const { token } = await shop.must('POST', 'sessions', { username, password }, null)
+    await shop.must('PUT', 'me/phone', { phone: typed }, token)
+    return token
+  }
+  const token = await register('tess', phone)
+  const sms_code = await shop.code(phone)
+  shop.same('a number that is only in a profile opens nothing, and makes no second account', outcomeOf(await shop.signIn(phone, sms_code)), 'phone_not_linked')
+  const link = (shown) => shop.as(token, 'PUT', 'me/sign-in-phone', { phone, sms_code, password: shown })
+  shop.same('the code and the password link it', [outcomeOf(await link('wrong-password')), outcomeOf(await link(password))], ['wrong_credentials', 204])
+  const save = async (typed) => outcomeOf(await shop.as(token, 'PUT', 'me/phone', { phone: typed }))
+  shop.same('saving the profile does not undo that', [await save(phone), await save(claimed)], [200, 'phone_signs_in'])
+
+  await register('stranger', claimed)
+  const proof = { phone: claimed, sms_code: await shop.code(claimed) }
+  const created = await shop.must('POST', 'phone-sign-ins', { ...proof, new_account: true }, null)
+  shop.check("a stranger's profile keeps nobody from a new account", /^user\d+$/.test(created.username))
+  const unused = { phone: unknown, sms_code: await shop.code(unknown) }
+  shop.same('a caller can ask for an existing account only', outcomeOf(await shop.as(null, 'POST', 'phone-sign-ins', { ...unused, new_account: false })), 'phone_not_linked')
+
+  await shop.passMinutes(2)
+  const again = (await shop.signIn(phone, await shop.code(phone))).body
+  shop.same('a linked number signs in to the same account', again.username, 'tess')
+  shop.same('which has a password, and so can remove it', outcomeOf(await shop.as(again.token, 'DELETE', 'me/phone')), 200)
 }
 
 async function limits(shop) {
@@ -175,7 +274,7 @@ export async function drill(check) {
   const folder = newFolder('phones')
   const shop = await PhoneShop.open(check, folder)
   try {
-    for (const step of [setUp, guests, aliyunGuests, providerFailures, accounts, limits]) await step(shop)
+    for (const step of [setUp, guests, aliyunGuests, news, refusedTexts, providerFailures, accounts, linking, limits]) await step(shop)
   } finally {
     await shop.close()
     removeFolder(folder)

@@ -12,7 +12,9 @@ const require = createRequire(import.meta.url)
 // The secrets and the signature have characters that URL encoders treat differently.
 const aliyun = { access_key_id: 'LTAI-drill', access_key_secret: 'aliyun+secret/1', sign_name: "山间 *铁路~(1)!'", code_template: 'SMS_1', booking_template: 'SMS_2', journey_template: 'SMS_3' }
 const twilio = { account_sid: `AC${'a1'.repeat(16)}`, auth_token: 'twilio-token-1', from: '+15005550006' }
-const variablesOf = { SMS_1: 'code', SMS_2: 'link,news,reference', SMS_3: 'journey,link,news,reference', SMS_W: 'journey,news' }
+export const internationalTemplates = { international_code_template: 'SMS_11', international_booking_template: 'SMS_12', international_journey_template: 'SMS_13' }
+// By a template's last character.
+const variablesOf = { 1: 'code', 2: 'link,news,reference', 3: 'journey,link,news,reference', W: 'journey,news' }
 
 export const smsSecrets = [aliyun.access_key_secret, twilio.auth_token]
 
@@ -21,7 +23,7 @@ export class SmsProviders {
   requests = []
   /** What was accepted: {to, text} from Twilio, {to, template, variables} from Aliyun. */
   sent = []
-  /** By number: a function that gives [status, body] in place of the usual reply. */
+  /** By number: a function of the request that may give [status, body] in place of the usual reply. */
   faults = new Map()
 
   async start() {
@@ -30,10 +32,10 @@ export class SmsProviders {
       let body = ''
       for await (const part of request) body += part
       const fields = Object.fromEntries(new URLSearchParams(body))
-      const to = fields.To ?? `+86${fields.PhoneNumbers}`
+      const to = fields.To ?? `${/^1\d{10}$/.test(fields.PhoneNumbers) ? '+86' : '+'}${fields.PhoneNumbers}`
       const call = { method: request.method, url: request.url, headers: request.headers, fields, to }
       this.requests.push(call)
-      const [status, reply] = this.faults.get(to)?.() ?? (request.url === '/' ? this.#asAliyun(call) : this.#asTwilio(call))
+      const [status, reply] = this.faults.get(to)?.(call) ?? (request.url === '/' ? this.#asAliyun(call) : this.#asTwilio(call))
       response.writeHead(status, { 'content-type': 'application/json', connection: 'close' }).end(typeof reply === 'string' ? reply : JSON.stringify(reply))
     })
     await once(this.server.listen(0, '127.0.0.1'), 'listening')
@@ -85,9 +87,10 @@ export class SmsProviders {
     if (fields.Action !== 'SendSms' || fields.Version !== '2017-05-25') return [404, { Code: 'InvalidAction.NotFound' }]
     if (fields.SignName !== aliyun.sign_name) return refuse('isv.SMS_SIGNATURE_ILLEGAL')
     const variables = JSON.parse(fields.TemplateParam)
-    if (Object.keys(variables).sort().join() !== variablesOf[fields.TemplateCode]) return refuse('isv.TEMPLATE_MISSING_PARAMETERS')
+    if (Object.keys(variables).sort().join() !== variablesOf[fields.TemplateCode.at(-1)]) return refuse('isv.TEMPLATE_MISSING_PARAMETERS')
     if (Object.values(variables).some((each) => each.length > 35)) return refuse('isv.PARAM_LENGTH_LIMIT')
     if (Object.values(variables).some((each) => each.includes('://'))) return refuse('isv.PARAM_NOT_SUPPORT_URL')
+    if (/1[3-9]\d{9}/.test(variables.news ?? '')) return refuse('isv.SMS_CONTENT_ILLEGAL')
     this.sent.push({ to, template: fields.TemplateCode, variables })
     return [200, { Code: 'OK', Message: 'OK', BizId: `${this.sent.length}^0` }]
   }

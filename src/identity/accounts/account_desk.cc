@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "identity/accounts/address_lookup.h"
 #include "identity/accounts/common_passwords.h"
 #include "identity/accounts/customer.h"
 #include "identity/accounts/decision.h"
@@ -15,6 +16,7 @@
 #include "identity/accounts/or_refusal.h"
 #include "identity/accounts/phone_accounts.h"
 #include "identity/accounts/staff_refusals.h"
+#include "notify/outbox/sms.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/i18n/local_format.h"
@@ -223,9 +225,10 @@ void account_desk::ask_recovery(std::string name_or_email,
           if (to && each.recovers_password &&
               readers_.admit(customer_id_text(each.account), with_.time.now())) {
             auto const said =
-                proofs_.write(db, receipt, proof_purpose::recover_password, each.account, "");
+                proofs_.write(db, receipt, proof_purpose::recover_password, each.account, *to);
             out.push_back(
                 proof_letter(outbound::letter_kind::recover_password, each.speaks, *to, said));
+            out.back().facts["username"] = each.username;
           }
         }
         if (out.empty()) {  // the same is written, and waited for
@@ -267,7 +270,14 @@ void account_desk::recover(letter_proof proof,
           if (!proven) {
             return refuse(refusal_code::code_invalid);
           }
-          return renewed(db, proven->account, fresh, hash, {}, from);
+          auto out = TRY(renewed(db, proven->account, fresh, hash, {}, from));
+          // The email has reached its reader, who will want to sign in with that address.
+          auto const known = db.contacts.find(proven->account);
+          auto const sent_to = proofs_.email_in(*proven);
+          if (known && !known->confirmed_at && !sent_to.empty() && email_of(*known) == sent_to) {
+            db.contacts.set_confirmed(proven->account, with_.time.now());
+          }
+          return out;
         },
         [this, shared](result<outcome> done) { tell(std::move(done), *shared); });
   });
@@ -298,6 +308,12 @@ result<account_desk::outcome> account_desk::renewed(identity_db& db,
          .in = reached->speaks,
          .kind = outbound::letter_kind::password_changed,
          .facts = {{"time", time_text(with_.time.now(), reached->speaks)}, {"peer", from.peer}}});
+    auto& facts = out.told.back().facts;
+    facts["username"] = reached->username;
+    // Whoever knew the old password may have linked it.
+    if (auto const phone = verified_phone_of(db, with_.seals, account)) {
+      facts["phone"] = outbound::masked_phone(*phone);
+    }
   }
   return out;
 }
@@ -380,11 +396,8 @@ void account_desk::confirm_email(letter_proof proof,
 
 std::vector<contact_row> account_desk::named(identity_db& db,
                                              std::string_view name_or_email) const {
-  auto const normal = normal_email(name_or_email);
-  if (normal || name_or_email.contains('@')) {
-    // Addresses from release 0.1.0 and from identity providers are stored as they were given.
-    auto found = db.contacts.with_email(email_key(with_.keys, name_or_email));
-    return found.empty() && normal ? db.contacts.with_email(email_key(with_.keys, *normal)) : found;
+  if (normal_email(name_or_email) || name_or_email.contains('@')) {
+    return contacts_with_address(db.contacts, with_.keys, name_or_email);
   }
   auto found = db.contacts.find(normal_username(name_or_email));
   return found ? std::vector{*std::move(found)} : std::vector<contact_row>{};

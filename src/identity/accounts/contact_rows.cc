@@ -48,7 +48,8 @@ contact_rows::contact_rows(sql::connection& db)
       // Password recovery uses these two, and a guest must never get a password.
       by_name_{db.prepare(contacts_where("username = ? AND is_guest = 0"))},
       by_email_{
-          db.prepare(contacts_where("email_key = ? AND is_guest = 0 ORDER BY created_at LIMIT 3"))},
+          db.prepare(contacts_where("email_key = ? AND is_guest = 0"
+                                    " ORDER BY email_confirmed_at IS NULL, created_at LIMIT 3"))},
       keyless_{db.prepare(contacts_where("email_key IS NULL LIMIT 1000"))},
       set_email_{db.prepare(
           "UPDATE accounts SET email = ?, email_key = ?, email_confirmed_at = ? WHERE id = ?")},

@@ -10,6 +10,7 @@
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/address_lookup.h"
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/attempt_limit.h"
 #include "identity/accounts/common_passwords.h"
@@ -82,6 +83,11 @@ struct sign_up_request {
   answer_to<account_id> answer;
 };
 
+struct proven_account {
+  account_secret secret;
+  std::string username;
+};
+
 struct sign_in_request {
   credentials shown;  // the name in normal form
   visitor from;
@@ -91,7 +97,7 @@ struct sign_in_request {
 };
 
 // The name under which attempts to sign in count. All spellings of an email address share one,
-// because they find the same imported customer.
+// because they find the same accounts.
 std::string counted_name(std::string const& username) {
   return lower_case(normal_email(username).value_or(username));
 }
@@ -147,7 +153,8 @@ struct identity::impl {
   void open_linked(linked_person, visitor, answer_to<linked_session>);
   result<stored_account> new_row(new_account const&);
   void copy_to(std::filesystem::path const& target) const;
-  result<account_secret> account_with(credentials const&);
+  std::vector<account_secret> accounts_named(identity_db&, std::string const& name) const;
+  result<proven_account> account_with(credentials const&);
 
   std::filesystem::path const folder;
   int const retention_years;
@@ -232,17 +239,17 @@ void identity::impl::sign_in(sign_in_request& request) {
   }
   attempts.succeeded(request.attempt);
   // Guesses at codes count wherever they come from: whoever makes them knows the password.
-  auto const guess = attempt_limit::key_of(counted_name(request.shown.username), "code");
+  auto const guess = attempt_limit::key_of(account->username, "code");
   if (!attempts.admit(guess, time.now())) {
     request.answer(refuse(refusal_code::too_many_attempts));
     return;
   }
-  sessions.open({.account = account->id,
+  sessions.open({.account = account->secret.id,
                  .from = std::move(request.from),
                  .renewed = request.renewed,
-                 .still_proven = [this, proof = *account,
+                 .still_proven = [this, proof = account->secret,
                                   is_common = is_common_password(request.shown.password,
-                                                                 request.shown.username),
+                                                                 account->username),
                                   code = request.shown.code](identity_db& db) -> result<void> {
                    auto const now = db.accounts.find(proof.id);
                    if (!now || now->password.salt != proof.password.salt) {
@@ -286,22 +293,46 @@ void identity::impl::open_linked(linked_person who,
       });
 }
 
-result<account_secret> identity::impl::account_with(credentials const& shown) {
-  // An imported customer has chosen no username, and signs in with the address of the import.
-  auto const email = normal_email(shown.username);
-  auto const found = readers.with([&](identity_db& db) {
-    auto named = db.accounts.find(shown.username);
-    return named || !email ? named : db.accounts.find(imports.customer_for(*email));
-  });
-  if (!found) {
+// Several accounts may have verified one address. The password tells which is meant.
+std::vector<account_secret> identity::impl::accounts_named(identity_db& db,
+                                                           std::string const& name) const {
+  if (auto named = db.accounts.find(name)) {
+    return {*std::move(named)};
+  }
+  auto const email = normal_email(name);
+  if (!email) {
+    return {};
+  }
+  // An imported customer has chosen no username: the address of the import stands for one.
+  auto ids = std::vector{imports.customer_for(*email)};
+  for (auto const& each : contacts_with_address(db.contacts, keys, name)) {
+    if (each.confirmed_at && each.account != ids.front()) {
+      ids.push_back(each.account);
+    }
+  }
+  auto out = std::vector<account_secret>{};
+  for (auto const id : ids) {
+    if (auto found = db.accounts.find(id)) {
+      out.push_back(*std::move(found));
+    }
+  }
+  return out;
+}
+
+result<proven_account> identity::impl::account_with(credentials const& shown) {
+  auto const found =
+      readers.with([&](identity_db& db) { return accounts_named(db, shown.username); });
+  if (found.empty()) {
     // The same work as for a wrong password: the time it takes must not tell who has an account.
     hasher.work_for_nothing(shown.password);
-    return refuse(refusal_code::wrong_credentials);
   }
-  if (!hasher.matches(shown.password, found->password)) {
-    return refuse(refusal_code::wrong_credentials);
+  for (auto const& each : found) {
+    if (hasher.matches(shown.password, each.password)) {
+      auto name = readers.with([&](identity_db& db) { return db.accounts.username_of(each.id); });
+      return proven_account{.secret = each, .username = std::move(name).value_or("")};
+    }
   }
-  return *found;
+  return refuse(refusal_code::wrong_credentials);
 }
 
 identity::identity(std::filesystem::path const& data_folder,

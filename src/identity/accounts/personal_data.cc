@@ -9,6 +9,7 @@
 #include "identity/accounts/phone_refusals.h"
 #include "identity/accounts/search_keys.h"
 #include "identity/accounts/traveller_ids.h"
+#include "identity/accounts/traveller_refusals.h"
 #include "platform/db/values.h"
 #include "sales/command/refusals.h"
 
@@ -140,19 +141,25 @@ std::vector<std::pair<passenger_id, traveller>> personal_data::travellers_of(
 
 void personal_data::name_traveller(account_id account,
                                    traveller who,
+                                   if_saved rule,
                                    std::move_only_function<void(result<passenger_id>)> tell) {
   who = normal_form(std::move(who));
   auto const id = passenger_of(with_.keys, account, who);
   decide<passenger_id>(
       with_.writes,
-      [this, account, id, who = std::move(who)](identity_db& db) -> result<passenger_id> {
+      [this, account, id, rule, who = std::move(who)](identity_db& db) -> result<passenger_id> {
         if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
         db.travellers.settle(account);
         // The id covers the name and the type, so a correction is a new row that replaces others.
         auto replaced = read(db, with_.seals, db.travellers.listed(account));
         std::erase_if(replaced, [&](known_person const& known) {
-          return known.first == id || !is_same_person(known.second, who);
+          return !is_same_person(known.second, who);
         });
+        // The list shows the first of them.
+        if (rule == if_saved::refuse && !replaced.empty() && replaced.front().first != id) {
+          return refuse(refusal_code::traveller_exists, "document_number");
+        }
+        std::erase_if(replaced, [&](known_person const& known) { return known.first == id; });
         auto const is_new = !db.travellers.contains(id);
         if (is_new && replaced.empty() && db.travellers.named(account) >= kNamedMax) {
           return refuse(refusal_code::too_many_passengers);
@@ -215,11 +222,17 @@ void personal_data::set_phone(account_id account,
   }
   decide<void>(
       with_.writes,
-      [this, account, row = std::move(row)](identity_db& db) -> result<void> {
-        if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
-        if (verified_phone_of(db, with_.seals, account) &&
-            !db.contacts.find(account)->confirmed_at) {
-          return refuse(refusal_code::phone_signs_in);
+      [this, account, number = normal.value_or(""),
+       row = std::move(row)](identity_db& db) -> result<void> {
+        auto const contact = db.contacts.find(account);
+        if (!contact) return refuse(refusal_code::unauthenticated);
+        if (auto const linked = verified_phone_of(db, with_.seals, account)) {
+          if (linked == number) return {};
+          auto const email =
+              with_.seals.open(contact->email, {"accounts.email", std::to_underlying(account)});
+          if (!number.empty() || email.empty() || !contact->recovers_password) {
+            return refuse(refusal_code::phone_signs_in);
+          }
         }
         row.number.empty() ? db.persons.erase_phone(account) : db.persons.set_phone(account, row);
         return {};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <limits>
 #include <optional>
@@ -42,8 +43,14 @@ class personal_data {
   // off its list. Reads the oldest `limit` rows.
   std::vector<std::pair<passenger_id, traveller>> travellers_of(
       account_id, std::size_t limit = std::numeric_limits<std::size_t>::max()) const;
-  // Puts somebody on it whom identity::validate() accepts; the id. Refusal: too_many_passengers.
-  void name_traveller(account_id, traveller, std::move_only_function<void(result<passenger_id>)>);
+  // What to do if the list has that document with another name or type.
+  enum class if_saved : std::uint8_t { refuse, replace };
+  // Puts somebody on it whom identity::validate() accepts; the id. Refusals: too_many_passengers,
+  // traveller_exists.
+  void name_traveller(account_id,
+                      traveller,
+                      if_saved,
+                      std::move_only_function<void(result<passenger_id>)>);
   static constexpr auto kNamedMax = std::size_t{100};  // for whom nobody has bought yet
   // Takes the person off it; orders keep the name. Refusal: not_found.
   void take_off(account_id, passenger_id, std::move_only_function<void(result<void>)>);
@@ -52,7 +59,7 @@ class personal_data {
 
   std::optional<std::string> phone_of(account_id) const;
   // An empty text takes it away. Refusals: invalid_field (phone), as identity's other writes;
-  // phone_signs_in if the present number is the only way into the account.
+  // phone_signs_in if it would replace the number that signs in, or remove the only way in.
   void set_phone(account_id, std::string_view typed, std::move_only_function<void(result<void>)>);
 
   // The account, its travellers, phone and sessions: also from what the database file had of them.

@@ -32,6 +32,19 @@ std::optional<account_id> account_signing_in_with(identity_db& db,
   return std::nullopt;
 }
 
+bool is_in_customer_profile(identity_db& db,
+                            identity_means const& with,
+                            std::string const& number) {
+  auto const access = db.access.load();
+  auto query = db.connection.prepare(
+      "SELECT account FROM phones CROSS JOIN accounts ON id = account"
+      " WHERE phones.hash = ? AND is_guest = 0");
+  for (fill(query, phone_search_key(with.keys, number)); query.step();) {
+    if (!access.is_staff(value_at<account_id>(query, 0))) return true;
+  }
+  return false;
+}
+
 void store_verified_phone(identity_db& db,
                           identity_means const& with,
                           account_id account,
@@ -115,6 +128,10 @@ result<phone_session> phone_accounts::find_or_create(identity_db& db,
     out.username = db.accounts.username_of(*known).value_or("");
     return out;
   }
+  if (request.creates_account ? !*request.creates_account
+                              : is_in_customer_profile(db, with_, number)) {
+    return refuse(refusal_code::phone_not_linked, "phone");
+  }
   auto const id = new_account_id(with_.random);
   out.opened.account = id;
   out.username = unused_username(db, with_.random);
@@ -154,15 +171,14 @@ void phone_accounts::sign_in(sign_in_request request, callback<phone_session> do
       std::move(open));
 }
 
-void phone_accounts::change_number(open_session const& by,
-                                   phone_proof proof,
-                                   callback<void> done) const {
+void phone_accounts::link_number(open_session const& by,
+                                 phone_proof proof,
+                                 callback<void> done) const {
   using tokens = std::vector<digest256>;
   decide<tokens>(
       with_.writes,
       [this, by, shown = std::move(proof)](identity_db& db) -> result<tokens> {
-        if (!verified_phone_of(db, with_.seals, by.account))
-          return refuse(refusal_code::not_allowed);
+        if (db.access.load().is_staff(by.account)) return refuse(refusal_code::not_allowed);
         auto const codes = sms_codes{with_, db};
         TRY(codes.check(shown.number, shown.code));
         if (account_signing_in_with(db, with_, shown.number).value_or(by.account) != by.account) {

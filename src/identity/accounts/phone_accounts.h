@@ -44,14 +44,17 @@ class phone_accounts {
     std::string second_factor;
     outbound::language speaks{};  // of a new account
     visitor from;
+    // Whether a number without an account gets one. By default it does, unless a customer's profile
+    // has the number: its owner probably means that account.
+    std::optional<bool> creates_account{};
   };
-  // Creates the account at a number's first sign-in. Refusals: sms_code_invalid, not_allowed, and
+  // Refusals: sms_code_invalid, not_allowed, phone_not_linked, which leaves the code valid, and
   // those of second_factors::take and session_book::open.
   void sign_in(sign_in_request, callback<phone_session>) const;
 
-  // Whoever calls has asked for the password. Other sessions end. Refusals: sms_code_invalid,
-  // phone_taken; not_allowed for an account that does not sign in by phone.
-  void change_number(open_session const&, phone_proof, callback<void>) const;
+  // Makes it the number that signs in. Whoever calls has asked for the password. Other sessions
+  // end. Refusals: sms_code_invalid, phone_taken; not_allowed for staff.
+  void link_number(open_session const&, phone_proof, callback<void>) const;
 
  private:
   result<phone_session> find_or_create(identity_db&, sign_in_request const&) const;

@@ -18,9 +18,16 @@ inline constexpr auto kPhoneSignIn = std::to_array<refusal_row>({
      "Too many text messages were requested. Please wait, then try again"},
     {"sms_code_invalid", 422, "短信验证码不正确或已失效",
      "This code is wrong or has expired. Check it, or ask for a new one"},
-    {"phone_taken", 409, "此手机号已有账号", "Another account signs in with this number"},
-    {"phone_signs_in", 409, "此手机号用于登录，请先验证一个邮箱再删除",
-     "You sign in with this number. Verify an email address before you remove it"},
+    {"phone_taken", 409,
+     "此手机号已用于登录另一个账号。请先用验证码登录该账号，更换其手机号或将其注销",
+     "Another account signs in with this number. Sign in to it with a code, and change its number "
+     "or delete it"},
+    {"phone_signs_in", 409, "当前手机号用于登录，请在“我的账号”中更换。如需删除，请先验证一个邮箱",
+     "You sign in with your present number. Change it under My account. To remove it, verify an "
+     "email address first"},
+    {"phone_not_linked", 409, "此手机号尚未绑定账号。请先用密码登录，再在“我的账号”中绑定",
+     "This number is not linked to an account yet. Sign in with your password, and link it under "
+     "My account"},
 });
 
 inline constexpr auto sms_unavailable = refusal_id{kPhoneSignIn, "sms_unavailable"};
@@ -29,5 +36,6 @@ inline constexpr auto too_many_codes = refusal_id{kPhoneSignIn, "too_many_codes"
 inline constexpr auto sms_code_invalid = refusal_id{kPhoneSignIn, "sms_code_invalid"};
 inline constexpr auto phone_taken = refusal_id{kPhoneSignIn, "phone_taken"};
 inline constexpr auto phone_signs_in = refusal_id{kPhoneSignIn, "phone_signs_in"};
+inline constexpr auto phone_not_linked = refusal_id{kPhoneSignIn, "phone_not_linked"};
 
 }  // namespace chepiao::refusal_code

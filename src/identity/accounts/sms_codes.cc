@@ -83,11 +83,6 @@ void sms_codes::insert(sms_request const& request, std::int64_t code) const {
            hash("number", request.number), network_hash(request.peer), code, with_.time.now());
 }
 
-void sms_codes::cancel_codes(std::string_view number) const {
-  run_once(db_.connection, "UPDATE sms_codes SET code = 0 WHERE number = ?",
-           hash("number", number));
-}
-
 result<void> sms_codes::count(sms_request const& request) const {
   TRY(admit(request));
   insert(request, 0);
@@ -97,7 +92,6 @@ result<void> sms_codes::count(sms_request const& request) const {
 result<std::string> sms_codes::issue(sms_request const& request) const {
   TRY(admit(request));
   auto code = fmt::format("{:0{}}", with_.random.next_u64() % kSmsCodeValues, kSmsCodeDigits);
-  cancel_codes(request.number);
   insert(request, code_hash(request.number, code));
   return code;
 }
@@ -117,7 +111,8 @@ result<void> sms_codes::use(std::string_view number, std::string_view code) cons
                       code_hash(number, code)) == 0) {
     return refuse(refusal_code::sms_code_invalid);
   }
-  cancel_codes(number);
+  run_once(db_.connection, "UPDATE sms_codes SET code = 0 WHERE number = ?",
+           hash("number", number));
   return {};
 }
 

@@ -11,7 +11,7 @@
 namespace chepiao {
 
 // Version 17 of identity.db. `number`, `network` and `code` are keyed hashes. `code` is 0 once it
-// is used or replaced. `verified_at` is set for a number that signs in to its account.
+// or another of its number is used. `verified_at` is set for a number that signs in to its account.
 inline constexpr auto kSmsCodeSchema = R"sql(
 CREATE TABLE sms_codes (
   id       INTEGER PRIMARY KEY,
@@ -49,17 +49,16 @@ class sms_codes {
   // Counts a message without a code. Refusals: too_many_codes for the number or the network;
   // sms_unavailable once the day's messages are used up.
   result<void> count(sms_request const&) const;
-  // The same with a new code, which replaces the number's earlier ones.
+  // The same with a new code. It leaves earlier ones valid: they may still be on their way.
   result<std::string> issue(sms_request const&) const;
-  // One of the five tries that a code has. Refusal: sms_code_invalid.
+  // One of the five tries of each of the number's codes. Refusal: sms_code_invalid.
   result<void> check(std::string_view number, std::string_view code) const;
-  // After check(). Refusal: sms_code_invalid if it was used or replaced since.
+  // After check(); ends all the number's codes. Refusal: sms_code_invalid if it has ended since.
   result<void> use(std::string_view number, std::string_view code) const;
 
  private:
   result<void> admit(sms_request const&) const;
   void insert(sms_request const&, std::int64_t code) const;
-  void cancel_codes(std::string_view number) const;
   std::int64_t hash(std::string_view purpose, std::string_view text) const;
   std::int64_t code_hash(std::string_view number, std::string_view code) const;
   std::int64_t network_hash(std::string_view peer) const;

@@ -433,6 +433,8 @@ letter_template template_of(letter_kind kind, language in) {
 
 @email.reset.intro
 
+?@email.username
+
 [@email.reset.button]({link})
 
 @email.enter_code
@@ -444,6 +446,10 @@ letter_template template_of(letter_kind kind, language in) {
       return {"@email.password_changed.subject", R"(@email.greeting
 
 @email.password_changed.intro
+
+?@email.username
+
+?@email.password_changed.phone
 
 @email.password_changed.note)"};
     case letter_kind::new_sign_in:

@@ -19,6 +19,7 @@
 #include "identity/accounts/phone_refusals.h"
 #include "identity/accounts/refusals.h"
 #include "identity/accounts/staff_refusals.h"
+#include "identity/accounts/traveller_refusals.h"
 #include "planning/catalog_drafts/refusals.h"
 #include "planning/catalog_versions/refusals.h"
 #include "retail/payment/refusals.h"
@@ -49,7 +50,7 @@ std::span<refusal_id const> all_refusals() {
              kCounterSales, kOrderNotes,  kPayment,         kReports,       kWatch,
              kTaskActions,  kPromo,       kProducts,        kApi,           kFollower,
              kDrivers,      kConnections, kApprovals,       kCompensation,  kAccounting,
-             kImports,      kPhoneSignIn, kParties}) {
+             kImports,      kPhoneSignIn, kParties,         kSavedTraveller}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

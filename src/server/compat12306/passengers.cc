@@ -185,7 +185,8 @@ void add_passenger(desk const& d, asked const& a, reply_to reply) {
     return reply->respond(refused(sound.error()));
   }
   d.c.accounts.personal().name_traveller(
-      *account, std::move(who), [reply](result<passenger_id> const& known) {
+      *account, std::move(who), personal_data::if_saved::refuse,
+      [reply](result<passenger_id> const& known) {
         reply->respond(known ? told(json::object{{"flag", true}, {"message", ""}})
                              : refused(known.error()));
       });

@@ -85,7 +85,6 @@ struct lost_link {
   std::string address;          // or a phone number
 };
 
-// Only a booking that was paid counts: anybody can make an unpaid one for a stranger's address.
 std::optional<stored_booking> booking_of_lost_link(identity const& accounts,
                                                    order_store& orders,
                                                    back_office_db& records,
@@ -104,7 +103,6 @@ std::optional<stored_booking> booking_of_lost_link(identity const& accounts,
   for (auto const order : candidates) {
     auto booking = orders.find_booking(order);
     if (booking && std::ranges::count(owners, booking->orders.front().account) > 0 &&
-        was_ticketed(booking->orders.front()) &&
         now < journey_end(*booking) + guest_link_lifetime(records, booking->orders.front().order)) {
       return booking;
     }
@@ -167,7 +165,9 @@ result<void> resend_guest_link(request_context const& c, contract::LostGuestLink
                        mail = c.mail, catalog = c.version.catalog, history = order_history(c), lost,
                        now = c.time.now()] {
     if (mail == nullptr || !history.catch_up()) return;
-    if (auto const booking = booking_of_lost_link(accounts, orders, records, lost, now)) {
+    auto const booking = booking_of_lost_link(accounts, orders, records, lost, now);
+    // Anybody can make an unpaid booking for a stranger's address.
+    if (booking && was_ticketed(booking->orders.front())) {
       send_lost_link(accounts, orders, *catalog, *mail, *booking);
     }
   };

@@ -50,7 +50,8 @@ result<contract::Travellers> list_travellers(request_context const& c) {
   return out;
 }
 
-async_result<contract::KnownTraveller> add_traveller(request_context const& c) {
+async_result<contract::KnownTraveller> add_traveller(request_context const& c,
+                                                     contract::AddTravellerQuery const& query) {
   // Read as an order reads its passengers.
   auto const body = TRY(request_input(c, contract::reader::source::body));
   auto const who = TRY(read_traveller(c.accounts, c.catalog, body, ""));
@@ -59,8 +60,10 @@ async_result<contract::KnownTraveller> add_traveller(request_context const& c) {
       return refuse(refusal_code::invalid_field, of_one_order);
     }
   }
+  auto const rule =
+      query.replace ? personal_data::if_saved::replace : personal_data::if_saved::refuse;
   auto const start = [&](auto done) {
-    c.accounts.personal().name_traveller(c.caller, who, std::move(done));
+    c.accounts.personal().name_traveller(c.caller, who, rule, std::move(done));
   };
   return async_result<passenger_id>::from(start).then(
       [who](passenger_id id) -> result<contract::KnownTraveller> {

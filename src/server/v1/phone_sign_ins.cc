@@ -52,7 +52,8 @@ async_result<contract::ProviderSession> sign_in_by_phone(request_context const& 
       .proof = {.number = TRY(normal_phone(body.phone)), .code = body.sms_code},
       .second_factor = body.code.value_or(""),
       .speaks = passenger_language(body.language),
-      .from = visitor_of(c.request)};
+      .from = visitor_of(c.request),
+      .creates_account = body.new_account};
   auto const start = [&](auto done) { c.accounts.phones().sign_in(request, std::move(done)); };
   return async_result<phone_session>::from(start).then(
       [&c](phone_session const& made) -> result<contract::ProviderSession> {
@@ -81,7 +82,7 @@ async_result<void> change_sign_in_phone(request_context const& c,
       })
       .then([&c, current, proof] {
         return async_result<void>::from(
-            [&](auto done) { c.accounts.phones().change_number(current, proof, std::move(done)); });
+            [&](auto done) { c.accounts.phones().link_number(current, proof, std::move(done)); });
       });
 }
 

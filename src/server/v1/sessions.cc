@@ -3,6 +3,7 @@
 
 #include "contract/accounts.h"
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/email_address.h"
 #include "identity/accounts/session_book.h"
 #include "identity/accounts/staff_sign_in.h"
 #include "server/common/caller.h"
@@ -25,9 +26,15 @@ async_result<contract::Session> sign_in_with_password(request_context const& c,
         visitor_of(c.request), body.renewable.value_or(false), std::move(done));
   };
   return async_result<session>::from(start).then(
-      [&c](session const& opened) -> result<contract::Session> {
+      [&c, is_by_address = normal_email(body.username).has_value()](
+          session const& opened) -> async_result<contract::Session> {
         c.abuse.signed_in(opened.account);
-        return session_json(opened);
+        if (!is_by_address) return session_json(opened);
+        return c.run_on(pool_name::readers, [&c, opened]() -> result<contract::Session> {
+          auto out = session_json(opened);
+          out.username = c.accounts.username_of(opened.account);
+          return out;
+        });
       });
 }
 

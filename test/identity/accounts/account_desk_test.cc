@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "notify/outbox/letter_text.h"
 #include "test/identity/accounts/people.h"
 #include "test/identity/accounts/post_box.h"
 #include "test/support/test_postgres.h"
@@ -141,6 +142,36 @@ TEST_F(desk, finds_accounts_by_their_address) {
   EXPECT_EQ(who_.sign_in("wei", "a new horse").has_value() +
                 who_.sign_in("maria", "a new horse").has_value(),
             1);
+}
+
+TEST_F(desk, names_the_username_in_recovery_emails) {
+  ASSERT_TRUE(forgot("someone@example.com"));
+  ASSERT_TRUE(recover({.token = token_in(letters().at(0)), .id = {}, .code = {}}));
+  ASSERT_EQ(letters().size(), 2U);
+  for (auto const& each : letters()) {
+    EXPECT_TRUE(outbound::text_of(each, "Hill Railway").plain.contains("wei"));
+  }
+}
+
+TEST_F(desk, signs_in_by_address_once_it_is_verified) {
+  auto const wei = who_.sign_in("wei").value().account;
+  EXPECT_EQ(who_.sign_in("someone@example.com").error().code, refusal_code::wrong_credentials);
+  ASSERT_TRUE(ask_to_confirm(wei, ""));
+  ASSERT_TRUE(confirm({.token = token_in(letters().at(0)), .id = {}, .code = {}}));
+  EXPECT_EQ(who_.sign_in("Someone@Example.COM").value().account, wei);
+  EXPECT_FALSE(who_.sign_in("someone@example.com", "wrong horse"));
+}
+
+TEST_F(desk, signs_in_by_address_after_a_recovery_whoever_else_typed_it) {
+  for (auto const* const name : {"lina", "maria", "noor"}) {
+    who_.time.advance(seconds{1});
+    who_.sign_up(name).value();
+  }
+  ASSERT_TRUE(forgot("noor"));
+  ASSERT_TRUE(recover({.token = token_in(letters().at(0)), .id = {}, .code = {}}));
+  EXPECT_EQ(who_.sign_in("someone@example.com", "a new horse").value().account,
+            who_->account_named("noor"));
+  EXPECT_FALSE(who_.sign_in("someone@example.com")) << "the password of the others";
 }
 
 TEST_F(desk, does_the_same_for_people_it_does_not_know) {

@@ -112,7 +112,7 @@ TEST_F(sales_peak, does_not_take_a_pending_traveller_for_one_who_never_travelled
   auto named = std::promise<passenger_id>{};
   while_pending([&](passenger_id) {
     post_with_a_crowd([&] {
-      world->personal().name_traveller(owner, test::maria(),
+      world->personal().name_traveller(owner, test::maria(), personal_data::if_saved::refuse,
                                        [&](auto const& id) { named.set_value(id.value()); });
     });
   });

@@ -10,6 +10,7 @@
 #include "identity/accounts/phone_number.h"
 #include "sales/command/refusals.h"
 #include "platform/db/mount.h"
+#include "identity/accounts/traveller_refusals.h"
 #include "test/identity/accounts/people.h"
 
 namespace chepiao {
@@ -110,9 +111,11 @@ TEST(personal_data, is_told_whole_to_whom_it_concerns) {
 
 class own_travellers : public testing::Test {
  protected:
-  result<passenger_id> name(traveller const& someone) {
-    return people::answer_of<passenger_id>(
-        [&](auto answer) { who->personal().name_traveller(wei, someone, std::move(answer)); });
+  result<passenger_id> name(traveller const& someone,
+                            personal_data::if_saved rule = personal_data::if_saved::refuse) {
+    return people::answer_of<passenger_id>([&](auto answer) {
+      who->personal().name_traveller(wei, someone, rule, std::move(answer));
+    });
   }
   result<void> take_off(account_id account, passenger_id id) {
     return people::answer_of<void>(
@@ -132,6 +135,17 @@ TEST_F(own_travellers, are_named_before_anybody_buys_for_them) {
   EXPECT_EQ(listed(), 1U);
   EXPECT_EQ(who.remember(wei, {test::maria()}).value().at(0).passenger, *id);
   EXPECT_EQ(listed(), 1U);
+}
+
+TEST_F(own_travellers, are_replaced_only_on_request) {
+  auto other = test::maria();
+  other.name = "Somebody Else";
+  ASSERT_TRUE(name(test::maria()));
+  EXPECT_EQ(name(other).error().code, refusal_code::traveller_exists);
+  EXPECT_EQ(who->personal().travellers_of(wei).at(0).second.name, test::maria().name);
+  ASSERT_TRUE(name(other, personal_data::if_saved::replace));
+  EXPECT_EQ(who->personal().travellers_of(wei).at(0).second.name, other.name);
+  EXPECT_EQ(kept(), 1U);
 }
 
 TEST_F(own_travellers, are_forgotten_when_taken_off_unless_somebody_bought_for_them) {

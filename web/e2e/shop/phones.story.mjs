@@ -1,5 +1,7 @@
 // The operator connects SMS. A guest and an account then do without an email address.
+import assert from 'node:assert/strict'
 import { SmsProviders } from '../../../test/sms/providers.mjs'
+import { apiClient } from '../console/harness.mjs'
 import { startGtfsServer } from './gtfs-server.mjs'
 import { seeTicket, startPayment } from './guest.steps.mjs'
 import { chooseTrain, searchFor } from './search.steps.mjs'
@@ -7,7 +9,8 @@ import { dateIn } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
-const [tester, newPhone, guestPhone, memberPhone] = ['+447400123401', '+447400123402', '+447400123403', '+447400123404']
+const [tester, newPhone, guestPhone, memberPhone, linkedPhone, textedPhone] = [1, 2, 3, 4, 5, 6].map((n) => `+44740012340${n}`)
+const password = 'a story of phones'
 
 export async function startServer() {
   const server = await startGtfsServer({ 101: { HAR: '09:00', MOO: '09:20', CLI: '09:40' } })
@@ -88,5 +91,89 @@ export default async function ({ open, step, t, server }) {
     await button(t('sms.change')).click()
     await field(t('sms.codeTo', { phone: memberPhone })).waitFor()
     await inspect('account')
+  })
+
+  async function register(username) {
+    const anyone = apiClient(server.url)
+    await anyone('POST', '/accounts', { username, password, email: `${username}@example.org` })
+    return apiClient(server.url, (await anyone('POST', '/sessions', { username, password })).token)
+  }
+
+  await step('a customer with a password links the number in her profile', async () => {
+    await (await register('tess'))('PUT', '/me/phone', { phone: linkedPhone })
+    const { page, field, button, goto, inspect } = await open()
+    const signIn = () => page.locator('form').getByRole('button', { name: t('account.signIn'), exact: true }).click()
+    await goto('/sign-in?next=/privacy')
+    await button(t('sms.usePhone')).click()
+    await field(t('sms.phone')).fill(linkedPhone)
+    await button(t('sms.send')).click()
+    const code = codeIn(await sms.message(linkedPhone, 1))
+    await field(t('sms.code')).fill(code)
+    await signIn()
+    await page.getByText(t('sms.notLinked')).waitFor()
+    await inspect('not-linked')
+    await button(t('sms.signInToLink')).click()
+    await field(t('account.username')).fill('tess')
+    await field(t('account.password')).fill(password)
+    await inspect('password')
+    await signIn()
+    const onward = page.getByRole('link', { name: t('sms.linkThis') })
+    await onward.waitFor()
+    await inspect('profile')
+    await onward.click()
+    await button(t('sms.link')).click()
+    const form = page.locator('form').filter({ hasText: t('sms.code') })
+    await field(t('account.password'), form).fill(password)
+    await field(t('sms.code')).fill(code)
+    await inspect('link')
+    await button(t('sms.link')).click()
+    await button(t('sms.unlink')).waitFor()
+    await inspect('linked')
+  })
+
+  await step('a used link offers another email, whose address then signs in', async () => {
+    await register('ivo')
+    const { page, field, button, goto, inspect } = await open()
+    await goto('/recover#used')
+    await field(t('profile.newPassword')).fill(password)
+    await button(t('recovery.set')).click()
+    await button(t('recovery.sendAgain')).waitFor()
+    await inspect('used-link')
+    await button(t('recovery.sendAgain')).click()
+    await field(t('recovery.account')).fill('ivo@example.org')
+    await button(t('recovery.send')).click()
+    const { text } = await server.inbox.email('ivo@example.org', 2)
+    assert.match(text, /\bivo\b/)
+    await field(t('recovery.code')).fill(/\b\d{8}\b/.exec(text)[0])
+    await button(t('recovery.set')).click()
+    await page.getByText(t('recovery.done')).waitFor()
+    await goto('/confirm-email#used')
+    await page.getByRole('link', { name: t('profile.signInToSendAgain') }).click()
+    await field(t('account.username')).fill('ivo@example.org')
+    await field(t('account.password')).fill(password)
+    await page.locator('form').getByRole('button', { name: t('account.signIn'), exact: true }).click()
+    await page.getByRole('banner').getByRole('button', { name: t('account.signedInAs', { name: 'ivo' }), exact: true }).waitFor()
+    await goto('/confirm-email#used')
+    await button(t('recovery.sendAgain')).waitFor()
+    await inspect('used-verification')
+    await button(t('recovery.sendAgain')).click()
+    await page.getByText(t('profile.alreadyConfirmed', { email: 'ivo@example.org' })).waitFor()
+  })
+
+  await step("the link of Aliyun's template opens an account's booking", async () => {
+    const api = await register('uma')
+    await api('POST', '/sms-codes', { phone: textedPhone })
+    await api('PUT', '/me/sign-in-phone', { phone: textedPhone, sms_code: codeIn(await sms.message(textedPhone, 1)), password })
+    const { journeys } = await api('GET', `/journeys?from=HAR&to=CLI&date=${await dateIn(api, 3)}`)
+    const [{ legs: [{ departure_id }], classes }] = journeys
+    const order = await api('POST', '/orders', { legs: [{ departure_id, from: 'HAR', to: 'CLI', class: classes[0].class }], passengers: [{ name: 'Uma Reed' }] })
+    const { page, field, button, goto } = await open()
+    const link = `/find-booking?reference=${order.reference}`
+    await goto(link)
+    await page.getByRole('link', { name: t('guest.signInForTrips') }).click()
+    await field(t('account.username')).fill('uma')
+    await field(t('account.password')).fill(password)
+    await button(t('account.signIn'), page.locator('form')).click()
+    await page.waitForURL(`**/orders/${order.order_id}`)
   })
 }

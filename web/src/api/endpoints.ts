@@ -117,7 +117,7 @@ export const api = {
   personalData: () => getText('/me/data'),
   // Whom the account may choose for a journey.
   travellers: () => get('/me/travellers').then(({ travellers }) => travellers),
-  addTraveller: (who: NewPassenger) => post('/me/travellers', { body: who }),
+  addTraveller: (who: NewPassenger, replace?: true) => post('/me/travellers', { body: who, query: { replace } }),
   removeTraveller: (id: string) => remove('/me/travellers/{id}', { path: { id } }),
   eraseAccount: (farewell: Farewell) => post('/me/erasure', { body: farewell }),
   // Sales with a waiting room; with a departure, only those that sell it.

@@ -35,7 +35,8 @@ export const useSessionStore = defineStore('session', () => {
     set({ username: name, token, refreshToken: refresh_token, expiresAt: expires_at })
 
   async function signIn(credentials: Omit<NewSession, 'renewable'>) {
-    open(credentials.username, await api.signIn({ ...credentials, renewable: true }))
+    const opened = await api.signIn({ ...credentials, renewable: true })
+    open(opened.username ?? credentials.username, opened)
   }
 
   async function signInByPhone(body: Schemas['PhoneSignIn']) {

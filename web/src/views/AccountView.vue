@@ -10,11 +10,13 @@ import PasswordSection from '@/features/account/PasswordSection.vue'
 import SessionsSection from '@/features/account/SessionsSection.vue'
 import SignInPhoneSection from '@/features/account/SignInPhoneSection.vue'
 import TravellersSection from '@/features/account/TravellersSection.vue'
+import { useCanLinkPhone } from '@/features/account/useCanLinkPhone'
 import { useSettingsStore } from '@/stores/settings'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
 const store = useSettingsStore()
+const canLinkPhone = useCanLinkPhone()
 const { data: me, problem, load } = useLoad(() => api.me())
 void load()
 
@@ -27,7 +29,7 @@ const changed = (now: Me) => (me.value = now)
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-if="!me && !problem" :label="$t('common.loading')" :rows="3" />
     <template v-if="me">
-      <SignInPhoneSection v-if="me.sign_in_phone" :phone="me.sign_in_phone" @changed="load" />
+      <SignInPhoneSection v-if="me.sign_in_phone || canLinkPhone" :me="me" @changed="load" />
       <EmailSection v-if="me.email || store.settings?.sends_email" :me="me" @changed="load" />
       <TravellersSection />
       <NotificationSection />

@@ -12,7 +12,7 @@ vi.mock('vue-router', () => ({ useRouter: () => ({ push }) }))
 
 async function opened(phone: string | null = null) {
   vi.spyOn(api, 'phone').mockResolvedValue({ phone })
-  const view = mount(PrivacyView, { global: { plugins: [createPinia()] } })
+  const view = mount(PrivacyView, { global: { plugins: [createPinia()], stubs: ['RouterLink'] } })
   await flushPromises()
   const press = async (text: string) => {
     await view.findAll('button').find((button) => button.text() === text)?.trigger('click')
@@ -39,7 +39,7 @@ it('keeps a phone number in its one form, and takes it away', async () => {
 it('offers no phone form until the saved number has loaded', async () => {
   const problem = { code: 'overloaded', status: 503, text: { zh: '繁忙', en: 'Busy' }, field: undefined }
   vi.spyOn(api, 'phone').mockRejectedValueOnce(new ApiError(problem)).mockResolvedValue({ phone: '+8613800138000' })
-  const view = mount(PrivacyView, { global: { plugins: [createPinia()] } })
+  const view = mount(PrivacyView, { global: { plugins: [createPinia()], stubs: ['RouterLink'] } })
   expect(view.find('form').exists()).toBe(false)
   await flushPromises()
   expect(view.find('form').exists()).toBe(false)

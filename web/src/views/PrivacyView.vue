@@ -24,7 +24,7 @@ const { run: download, pending: downloading, problem: failed } = useAsyncAction(
 <template>
   <div class="mx-auto max-w-2xl space-y-5">
     <h1 class="text-3xl font-semibold tracking-tight">{{ $t('privacy.heading') }}</h1>
-    <PhoneSection v-if="!me?.sign_in_phone || me.email_confirmed" />
+    <PhoneSection v-if="!me?.sign_in_phone" />
     <section class="card space-y-4 p-5">
       <h2 class="text-xl font-semibold">{{ $t('privacy.exportHeading') }}</h2>
       <p>{{ $t('privacy.exportText') }}</p>

@@ -3,6 +3,7 @@ import { createPinia } from 'pinia'
 import { expect, it, vi } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
+import { ApiError, type Problem } from '@/api/problem'
 import { routes } from '@/app/router'
 import RecoverView from './RecoverView.vue'
 
@@ -44,4 +45,15 @@ it('takes the link of the letter and forgets it once it is used', async () => {
   await send({ 'New password': 'a new horse' })
   expect(api.resetPassword).toHaveBeenCalledWith({ token: 'of-the-letter' }, 'a new horse')
   expect(router.currentRoute.value.hash).toBe('')
+})
+
+it('offers another email for a link that is used up', async () => {
+  vi.spyOn(api, 'resetPassword').mockRejectedValue(new ApiError({ code: 'code_invalid', status: 422 } as Problem))
+  vi.spyOn(api, 'askRecovery').mockResolvedValue(receipt)
+  const { view, send } = await shown('#used')
+  await send({ 'New password': 'a new horse' })
+  await view.findAll('button').find((each) => each.text() === 'Send the email again')!.trigger('click')
+  await flushPromises()
+  await send({ 'Username': 'wei' })
+  expect(view.text()).toContain('If that account exists')
 })

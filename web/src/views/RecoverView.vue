@@ -16,7 +16,7 @@ const router = useRouter()
 const store = useSettingsStore()
 
 // From the link of a letter; what stands behind '#' is sent to nobody.
-const token = route.hash.slice(1)
+const token = ref(route.hash.slice(1))
 const account = ref('')
 const receipt = shallowRef<Receipt>()
 const code = ref('')
@@ -24,7 +24,7 @@ const password = ref('')
 const tried = ref(false)
 const done = ref(false)
 
-const mayChoose = computed(() => token !== '' || receipt.value !== undefined)
+const mayChoose = computed(() => token.value !== '' || receipt.value !== undefined)
 
 const { run: ask, pending: asking, problem: askProblem } = useAsyncAction(async () => {
   if (account.value.trim()) receipt.value = await api.askRecovery(account.value.trim())
@@ -33,12 +33,20 @@ const { run: ask, pending: asking, problem: askProblem } = useAsyncAction(async 
 const { run: reset, pending, problem } = useAsyncAction(async () => {
   tried.value = true
   if (!passwordOk(password.value)) return
-  const proof = token ? { token } : { receipt: receipt.value!.receipt, code: oneTimeCode(code.value) }
+  const proof = token.value ? { token: token.value } : { receipt: receipt.value!.receipt, code: oneTimeCode(code.value) }
   await api.resetPassword(proof, password.value)
   done.value = true
   // The link is used up: it should not stay in the history.
   await router.replace({ name: 'recover' })
 })
+
+// A link does not say whose it was, so the form asks again.
+async function startAgain(): Promise<void> {
+  token.value = code.value = ''
+  receipt.value = problem.value = undefined
+  await router.replace({ name: 'recover' })
+  await ask()
+}
 </script>
 
 <template>
@@ -74,6 +82,7 @@ const { run: reset, pending, problem } = useAsyncAction(async () => {
         />
         <UiProblem :problem="problem" />
         <UiButton type="submit" variant="primary" class="w-full" :pending="pending">{{ $t('recovery.set') }}</UiButton>
+        <UiButton v-if="problem?.code === 'code_invalid'" class="w-full" @click="startAgain">{{ $t('recovery.sendAgain') }}</UiButton>
       </form>
     </div>
   </div>

@@ -33,10 +33,15 @@ function passwordError() {
   return form.password ? undefined : t('account.passwordMissing')
 }
 
+function nameError() {
+  if (isNew.value) return usernameOk(form.username) ? undefined : t('account.usernameInvalid')
+  return form.username.trim() ? undefined : t('account.nameMissing')
+}
+
 const errors = computed(() => {
   if (!tried.value) return {}
   return {
-    username: usernameOk(form.username) ? undefined : t('account.usernameInvalid'),
+    username: nameError(),
     password: passwordError(),
     email: !isNew.value || emailOk(form.email) ? undefined : t('account.emailInvalid'),
   }
@@ -47,7 +52,7 @@ const { run: submit, pending, problem } = useAsyncAction(async () => {
   if (Object.values(errors.value).some(Boolean)) return
   const { username, password } = form
   if (isNew.value) await session.register({ ...form, language: language.value }, key.keyFor(form))
-  else await session.signIn({ username, password, ...(code.value && { code: oneTimeCode(code.value) }) })
+  else await session.signIn({ username: username.trim(), password, ...(code.value && { code: oneTimeCode(code.value) }) })
   key.done()
   emit('done')
 })
@@ -94,11 +99,11 @@ function fill(account: { username: string; password: string }) {
       <UiTextField
         v-model="form.username"
         :label="$t('account.username')"
-        :hint="isNew ? $t('account.usernameHint') : undefined"
+        :hint="$t(isNew ? 'account.usernameHint' : 'account.orEmail')"
         :error="errors.username"
         autocomplete="username"
         :autofocus="autofocus"
-        :maxlength="64"
+        :maxlength="isNew ? 64 : 254"
       />
       <UiTextField
         v-model="form.password"

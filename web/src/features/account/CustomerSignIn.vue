@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The shop's sign-in: by username, and by phone where SMS is set up.
+// The shop's sign-in: by password, and by phone where SMS is set up.
 import { computed, ref } from 'vue'
 import { useSettingsStore } from '@/stores/settings'
 import AccountForm from './AccountForm.vue'
@@ -17,7 +17,7 @@ const byPhone = computed(() => isOffered.value && (chosen.value ?? (store.settin
 
 <template>
   <div>
-    <PhoneSignInForm v-if="byPhone" :autofocus="autofocus" @done="$emit('done')" />
+    <PhoneSignInForm v-if="byPhone" :autofocus="autofocus" @done="$emit('done')" @use-password="chosen = false" />
     <AccountForm v-else :autofocus="autofocus" @done="$emit('done')" />
     <button v-if="isOffered" type="button" class="mt-3 min-h-11 text-start text-rail underline" @click="chosen = !byPhone">{{ $t(byPhone ? 'sms.useUsername' : 'sms.usePhone') }}</button>
   </div>

@@ -49,7 +49,7 @@ const { run: erase, pending, problem } = useAsyncAction(async () => {
     <UiButton v-if="!sure" variant="danger" @click="begin">{{ $t('privacy.erase') }}</UiButton>
     <form v-else class="space-y-4" @submit.prevent="erase()">
       <AccountHoldings v-if="holdings" :holdings="holdings" />
-      <UiTextField v-model="form.username" :label="$t('account.username')" :hint="me?.sign_in_phone && me.username" autocomplete="off" :maxlength="64" />
+      <UiTextField v-model="form.username" :label="$t('account.username')" :hint="me?.username" autocomplete="off" :maxlength="64" />
       <OwnPasswordField v-model="form.password" :phone="me?.sign_in_phone" />
       <UiProblem :problem="problem" />
       <div class="flex flex-wrap gap-3">

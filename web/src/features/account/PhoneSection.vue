@@ -7,7 +7,9 @@ import UiButton from '@/ui/UiButton.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
+import { useCanLinkPhone } from './useCanLinkPhone'
 
+const canLink = useCanLinkPhone()
 const phone = ref('')
 // The form waits for the number, which would overwrite what was typed. Saving an empty field would erase it unseen.
 const { data: isLoaded, problem: unread, load } = useLoad(async () => {
@@ -38,6 +40,7 @@ const { run: setPhone, pending, problem } = useAsyncAction(async () => {
         <UiButton type="submit" :pending="pending">{{ $t('privacy.save') }}</UiButton>
         <span role="status">{{ saved ? $t('privacy.saved') : '' }}</span>
       </div>
+      <RouterLink v-if="canLink && phone" :to="{ name: 'account' }" class="flex min-h-11 items-center text-rail underline">{{ $t('sms.linkThis') }}</RouterLink>
     </form>
   </section>
 </template>

@@ -2,6 +2,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
+import { ApiError, type Problem } from '@/api/problem'
 import type { KnownTraveller, Settings } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
 import TravellersSection from './TravellersSection.vue'
@@ -41,9 +42,23 @@ it('names somebody before anybody buys for them', async () => {
   vi.mocked(api.travellers).mockResolvedValue([ann])
   await section.get('form').trigger('submit')
   await flushPromises()
-  expect(add).toHaveBeenCalledWith({ name: 'Ann', document_type: 'passport', document_number: 'E1234567', type: 'adult' })
+  expect(add).toHaveBeenCalledWith({ name: 'Ann', document_type: 'passport', document_number: 'E1234567', type: 'adult' }, undefined)
   expect(section.findAll('li')).toHaveLength(1)
   expect(section.find('form').exists()).toBe(false)
+})
+
+it('replaces a passenger with the same document only when asked to', async () => {
+  const add = vi.spyOn(api, 'addTraveller').mockRejectedValueOnce(new ApiError({ code: 'traveller_exists', status: 409 } as Problem)).mockResolvedValue(ann)
+  const { section, button } = await shown([ann])
+  await button('Add passenger').trigger('click')
+  const [name, number] = section.findAll('input')
+  await name!.setValue('Bob')
+  await section.findAll('select')[0]!.setValue('passport')
+  await number!.setValue('e1234567')
+  await section.get('form').trigger('submit')
+  await flushPromises()
+  await button('Replace Ann').trigger('click')
+  expect(add.mock.calls.map(([, replace]) => replace)).toEqual([undefined, true])
 })
 
 it('takes somebody off the list', async () => {

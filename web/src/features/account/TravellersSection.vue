@@ -18,13 +18,20 @@ const tried = ref(false)
 const typed = ref(blankPassenger())
 const errors = computed(() => passengerErrors([typed.value])[0] ?? {})
 
-const { run: add, pending: adding, problem: addProblem } = useAsyncAction(async () => {
+const { run: add, pending: adding, problem: addProblem } = useAsyncAction(async (replace?: true) => {
   tried.value = true
   if (Object.keys(errors.value).length) return
-  await api.addTraveller(passengerBody(typed.value))
+  await api.addTraveller(passengerBody(typed.value), replace)
   typed.value = blankPassenger()
   open.value = tried.value = false
   await load()
+})
+
+// The saved passenger with the document that was just refused.
+const namesake = computed(() => {
+  if (addProblem.value?.code !== 'traveller_exists') return undefined
+  const { document_type, document_number } = passengerBody(typed.value)
+  return travellers.value?.find((each) => each.document_type === document_type && each.document_number === document_number)
 })
 
 const { run: remove, pending: removing, problem: removeProblem } = useAsyncAction(async (id: string) => {
@@ -58,7 +65,10 @@ const { run: remove, pending: removing, problem: removeProblem } = useAsyncActio
     <form v-if="open" class="space-y-4" novalidate @submit.prevent="add()">
       <PassengerForm v-model="typed" :n="(travellers?.length ?? 0) + 1" :errors="tried ? errors : {}" />
       <UiProblem :problem="addProblem" />
-      <UiButton type="submit" variant="primary" :pending="adding">{{ $t('traveller.save') }}</UiButton>
+      <div class="flex flex-wrap gap-3">
+        <UiButton type="submit" variant="primary" :pending="adding">{{ $t('traveller.save') }}</UiButton>
+        <UiButton v-if="namesake" @click="add(true)">{{ $t('traveller.replace', { name: namesake.name }) }}</UiButton>
+      </div>
     </form>
   </section>
 </template>

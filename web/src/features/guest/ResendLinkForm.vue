@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRoute, useRouter, type RouteLocationRaw } from 'vue-router'
+import { api } from '@/api/endpoints'
+import { asProblem } from '@/api/problem'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { isPhoneNumber, oneTimeCode } from '@/features/account/accountRules'
 import SmsCodeField from '@/features/account/SmsCodeField.vue'
 import { normalNumber } from '@/features/passenger/passengerRules'
+import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -14,6 +17,7 @@ import { contactError, contactRefusal, useContactField } from './useContactField
 
 const form = useTemplateRef('form')
 const router = useRouter()
+const session = useSessionStore()
 const field = useContactField()
 // The link of a text message may carry it.
 const reference = ref(String(useRoute().query['reference'] ?? ''))
@@ -24,11 +28,21 @@ const sent = ref(false)
 
 const byPhone = computed(() => field.value.type === 'tel' || (field.value.type === 'text' && isPhoneNumber(email.value)))
 
-const { run, pending, problem } = useAsyncAction(async () => {
-  if (byPhone.value) {
-    const { token } = await guestApi.openByPhone({ reference: reference.value, phone: email.value, sms_code: oneTimeCode(code.value) })
-    return void (await router.push({ name: 'guest-link', hash: `#token=${token}` }))
+// If no guest has the booking, the code is still valid, and the number may be an account's.
+async function openByPhone(): Promise<RouteLocationRaw> {
+  const proof = { phone: email.value, sms_code: oneTimeCode(code.value) }
+  try {
+    const { token } = await guestApi.openByPhone({ ...proof, reference: reference.value })
+    return { name: 'guest-link', hash: `#token=${token}` }
+  } catch (error) {
+    if (asProblem(error).code !== 'unknown_order') throw error
+    if (!session.signedIn) await session.signInByPhone({ ...proof, new_account: false }).catch(() => Promise.reject(error))
+    return { name: 'order', params: { id: (await api.booking(reference.value)).booking_id } }
   }
+}
+
+const { run, pending, problem } = useAsyncAction(async () => {
+  if (byPhone.value) return void (await router.push(await openByPhone()))
   await guestApi.resendLink({ reference: reference.value, email: email.value })
   sent.value = true
 })
