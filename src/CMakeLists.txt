@@ -251,7 +251,8 @@ chepiao_library(server/console
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/endpoint
-  PRIVATE agency/nlu agency/reports agency/service back_office/shop server/v1
+  PRIVATE agency/nlu agency/reports agency/service back_office/counter back_office/shop
+    server/console server/v1
   EXTERNAL Boost::json)
 chepiao_library(server/resellers
   PUBLIC server/endpoint

@@ -128,10 +128,14 @@ schemas:
         enum: [pending, approved, done, failed, declined, expired]
         description: "`approved`: it is being carried out, or that was interrupted."
       kind: {type: string, enum: [goodwill, waiver, cash_transfer]}
-      amount: {$ref: Money}
+      amount: {$ref: Money, description: "What it can cost; 0 if it is `unlimited`."}
+      unlimited: {type: boolean, description: "True for a promo code whose cost has no bound. Only somebody without a limit can approve it."}
+      percent_off: {type: integer, description: This and the next two are the requested terms of a promo code.}
+      amount_off: {$ref: Money}
+      max_uses: {type: integer}
       operation: {type: string, description: "The id of the operation that was requested, such as `issueVoucher`."}
-      target: {type: [string, "null"], description: "The order, username or shift in its path."}
-      reason: {type: [string, "null"], description: The `reason` in its body.}
+      target: {type: [string, "null"], description: "The order, username, shift, promo code or billing account that it is about."}
+      reason: {type: [string, "null"], description: The `reason` or `remark` in its body.}
       requested_by: {$ref: CashHandler}
       requested_at: {type: string, format: date-time}
       own: {type: boolean, description: The caller requested it.}

@@ -48,7 +48,7 @@ operations:
     body: PromoTerms
     responses:
       200: {description: The code., schema: PromoCode}
-    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
   disablePromoCode:
     route: POST /api/v1/admin/promo-codes/{id}/disable
@@ -72,7 +72,7 @@ operations:
     parameters: [{name: id, in: path, required: true, description: The code., schema: {type: string}}]
     responses:
       200: {description: The code., schema: PromoCode}
-    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+    errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
 
 schemas:
   PromoTerms:

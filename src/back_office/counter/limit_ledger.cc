@@ -29,6 +29,7 @@ bool fits_limit(sql::connection& db,
                 limit_kind kind,
                 minor_units amount) {
   if (!holder.limit) return true;
+  if (amount == kUnlimitedAmount) return false;
   auto used = db.prepare(
       "SELECT ifnull(sum(amount), 0) FROM limit_entries "
       "WHERE charged_to = ? AND day = ? AND kind = ?");

@@ -29,6 +29,9 @@ enum class limit_status : std::uint8_t {
   expired,
 };
 
+// The amount of a request whose cost has no bound. Only somebody without a limit can allow it.
+inline constexpr auto kUnlimitedAmount = minor_units{};
+
 // One request by an employee to move money.
 struct limit_entry {
   std::int64_t id = 0;

@@ -15,6 +15,7 @@
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
+#include "server/agency/funds_limit.h"
 #include "server/agency/list_filters.h"
 #include "server/agency/task_json.h"
 #include "server/common/caller.h"
@@ -44,9 +45,15 @@ result<contract::AgencyBalance> change_funds(request_context const& c,
   }
   TRY(agency::record_ledger_currency(*c.agencies));
   auto& money = c.agencies->tasks.money();
-  auto const outcome = await_result<void>([&](auto done) {
-    is_operator ? money.change(change, key, body.remark, std::move(done))
-                : money.pass_on(change, key, body.remark, std::move(done));
+  auto const spending = console::staff_spending{
+      .kind = limit_kind::goodwill,
+      .amount = is_operator ? counted_funds(c, change.amount) : minor_units{},
+      .beneficiary = user};
+  auto const outcome = console::within_limit(c, spending, [&] {
+    return await_result<void>([&](auto done) {
+      is_operator ? money.change(change, key, body.remark, std::move(done))
+                  : money.pass_on(change, key, body.remark, std::move(done));
+    });
   });
   if (!outcome && outcome.error().code == refusal_code::insufficient_balance) {
     if (outcome.error().field == "given") return refuse(refusal_code::deduction_too_large);

@@ -17,6 +17,7 @@
 #include "server/agency/access.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/fields.h"
+#include "server/agency/funds_limit.h"
 #include "server/agency/member_contacts.h"
 #include "server/agency/members.h"
 #include "server/endpoint/conversions.h"
@@ -136,7 +137,14 @@ result<contract::AgencyMembership> put_member(request_context const& c,
       editor.over.covers(next.where)) {
     TRY(agency::check_granted_types(*c.agencies, known, next, c.caller));
   }
-  c.audit_summary = TRY(agency::save_member(*c.agencies, next, known, editor)).text();
+  // Saving refuses a raise by a branch.
+  auto const raise = editor.over.is_everywhere()
+                         ? next.credit - (known != nullptr ? known->credit : agency::fine_units{})
+                         : agency::fine_units{};
+  auto const save = [&] { return agency::save_member(*c.agencies, next, known, editor); };
+  c.audit_summary =
+      TRY(console::within_limit(c, console::credit_raise(counted_funds(c, raise), *account), save))
+          .text();
   return member_json(c, TRY(stored_member(c, *account)));
 }
 

@@ -6,6 +6,7 @@
 #include "contract/promo_codes.h"
 #include "platform/base/await_result.h"
 #include "sales/command/promo_refusals.h"
+#include "server/console/approvals/within_limit.h"
 #include "server/console/endpoints.h"
 #include "server/contract/money.h"
 #include "server/endpoint/endpoint_table.h"
@@ -80,6 +81,37 @@ result<contract::PromoCode> submit_promo(request_context const& c, auto const& c
   return find_promo_code(c, change.code);
 }
 
+// Whether some order gets more with the `next` terms than with the `known` ones.
+bool is_more_generous(promo_terms const& next, promo_terms const& known) {
+  auto const is_earlier = [](auto const& a, auto const& b) { return b && (!a || *a < *b); };
+  auto const is_later = [](auto const& a, auto const& b) { return b && (!a || *a > *b); };
+  return next.percent_off > known.percent_off || next.amount_off > known.amount_off ||
+         next.use_limit() > known.use_limit() || next.minimum_total < known.minimum_total ||
+         (known.max_uses_per_account > 0 &&
+          (next.max_uses_per_account == 0 ||
+           next.max_uses_per_account > known.max_uses_per_account)) ||
+         is_earlier(next.valid_from, known.valid_from) ||
+         is_later(next.valid_until, known.valid_until) ||
+         is_earlier(next.first_travel_day, known.first_travel_day) ||
+         is_later(next.last_travel_day, known.last_travel_day);
+}
+
+// What the uses that are left can cost. A percentage has no bound, because an order has none.
+staff_spending promo_cost(promo_terms const& terms, std::uint32_t uses) {
+  auto const left = terms.use_limit() - std::min(uses, terms.use_limit());
+  auto const is_bounded = terms.percent_off == 0 && terms.max_uses > 0;
+  return {.kind = limit_kind::goodwill,
+          .amount = minor_units{is_bounded ? count(terms.amount_off) * left : 0},
+          .repeatable_for = milliseconds{0},
+          .is_unlimited = !is_bounded && left > 0};
+}
+
+result<promo_code_view> promo_in_path(request_context const& c) {
+  auto found = TRY(fetch_promo_codes(c, v1::normalized_promo_code(c.path())));
+  if (found.empty()) return refuse(refusal_code::unknown_promo_code);
+  return std::move(found.front());
+}
+
 result<contract::PromoCodePage> list_promo_codes(request_context const& c,
                                                  contract::ListPromoCodesQuery const& query) {
   auto const search = v1::normalized_promo_code(query.q.value_or(""));
@@ -94,18 +126,40 @@ result<contract::PromoCodePage> list_promo_codes(request_context const& c,
 
 result<contract::PromoCode> create_promo(request_context const& c,
                                          contract::NewPromoCode const& body) {
-  return submit_promo(
-      c, create_promo_code{v1::normalized_promo_code(body.code), promo_terms_of(c, body)});
+  auto const command =
+      create_promo_code{v1::normalized_promo_code(body.code), promo_terms_of(c, body)};
+  auto const submit = [&] { return submit_promo(c, command); };
+  // The engine changes no code that exists.
+  if (!TRY(fetch_promo_codes(c, command.code)).empty()) return submit();
+  return within_limit(c, promo_cost(command.terms, 0), submit);
 }
 
+// A code that is switched off costs nothing until it is switched on.
 result<contract::PromoCode> edit_promo(request_context const& c, contract::PromoTerms const& body) {
-  return submit_promo(
-      c, edit_promo_code{v1::normalized_promo_code(c.path()), promo_terms_of(c, body)});
+  auto const known = TRY(promo_in_path(c));
+  auto const command = edit_promo_code{known.definition.code, promo_terms_of(c, body)};
+  auto const submit = [&] { return submit_promo(c, command); };
+  if (!known.definition.enabled || !is_more_generous(command.terms, known.definition.terms)) {
+    return submit();
+  }
+  auto cost = promo_cost(command.terms, known.uses);
+  if (promo_status(known, c.time.now()) != "expired") {
+    cost.amount = cost.amount - promo_cost(known.definition.terms, known.uses).amount;
+  }
+  return within_limit(c, cost, submit);
 }
 
-template <bool Enabled>
-result<contract::PromoCode> switch_promo(request_context const& c) {
-  return submit_promo(c, enable_promo_code{v1::normalized_promo_code(c.path()), Enabled});
+result<contract::PromoCode> enable_promo(request_context const& c) {
+  auto const known = TRY(promo_in_path(c));
+  auto const submit = [&] {
+    return submit_promo(c, enable_promo_code{known.definition.code, true});
+  };
+  if (known.definition.enabled) return submit();
+  return within_limit(c, promo_cost(known.definition.terms, known.uses), submit);
+}
+
+result<contract::PromoCode> disable_promo(request_context const& c) {
+  return submit_promo(c, enable_promo_code{v1::normalized_promo_code(c.path()), false});
 }
 
 std::string promo_snapshot(request_context const& c) {
@@ -119,8 +173,8 @@ void add_promo_code_endpoints(endpoint_table& table) {
   table.add<op::listPromoCodes>(list_promo_codes);
   table.add<op::createPromoCode>(create_promo);
   table.add<op::editPromoCode>(edit_promo, {promo_snapshot});
-  table.add<op::disablePromoCode>(switch_promo<false>, {promo_snapshot});
-  table.add<op::enablePromoCode>(switch_promo<true>, {promo_snapshot});
+  table.add<op::disablePromoCode>(disable_promo, {promo_snapshot});
+  table.add<op::enablePromoCode>(enable_promo, {promo_snapshot});
 }
 
 }  // namespace chepiao::api::console

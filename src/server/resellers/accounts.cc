@@ -21,6 +21,7 @@
 #include "platform/base/await_result.h"
 #include "platform/base/order_reference.h"
 #include "server/agency/access.h"
+#include "server/agency/funds_limit.h"
 #include "server/agency/member_contacts.h"
 #include "server/agency/members.h"
 #include "server/common/create_only.h"
@@ -119,7 +120,13 @@ result<contract::Reseller> put_reseller(request_context const& c,
       return refuse_field(field_reason::user_has_other_value, "credit_limit");
     }
   }
-  TRY(agency::save_member(*c.agencies, member, &known, agencies::caller_as_editor(c)));
+  // The user exists by now, so an approval needs no password.
+  auto raise =
+      console::credit_raise(agencies::counted_funds(c, member.credit - known.credit), account);
+  raise.secret = "password";
+  TRY(console::within_limit(c, raise, [&] {
+    return agency::save_member(*c.agencies, member, &known, agencies::caller_as_editor(c));
+  }));
   if (body.company) {
     member.contact.company = company;
     TRY(c.agencies->back.members.set_contact(member.account, member.contact));

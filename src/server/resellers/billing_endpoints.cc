@@ -12,6 +12,7 @@
 #include "platform/text/scan.h"
 #include "retail/documents/invoice_pdf.h"
 #include "retail/documents/invoice_ubl.h"
+#include "server/console/approvals/within_limit.h"
 #include "server/console/counter/staff_order.h"
 #include "server/endpoint/conversions.h"
 #include "server/resellers/billing_json.h"
@@ -76,14 +77,17 @@ result<contract::BillingAccount> add_billing_account(request_context const& c,
   auto const request = TRY(billing_request_of(c));
   auto const wanted =
       TRY(with_billing_terms(c, {.request = request, .zone = c.schedule.operator_zone}, body));
-  return saved_billing_account(c, TRY(agency::create_billing_account(*c.agencies, wanted)));
+  auto const create = [&] { return agency::create_billing_account(*c.agencies, wanted); };
+  return saved_billing_account(
+      c, TRY(console::within_limit(c, {limit_kind::goodwill, wanted.credit_limit}, create)));
 }
 
 result<contract::BillingAccount> edit_billing_account(request_context const& c,
                                                       contract::BillingTerms const& body) {
   auto const known = TRY(billing_account_in_path(c));
   auto const account = TRY(with_billing_terms(c, known, body));
-  TRY(agency::update_billing_account(*c.agencies, account));
+  TRY(console::within_limit(c, console::credit_raise(account.credit_limit - known.credit_limit),
+                            [&] { return agency::update_billing_account(*c.agencies, account); }));
   return saved_billing_account(c, account);
 }
 
@@ -113,13 +117,16 @@ result<contract::BillingAccountDetails> add_billing_payment(
   }
   auto const amount = body.amount.as<minor_units>();
   catch_up_funds(c);
-  TRY(agency::record_billing_payment(*c.agencies, {.account = account.id,
-                                                   .request = request,
-                                                   .paid_on = body.date,
-                                                   .amount = amount,
-                                                   .reference = reference,
-                                                   .staff = c.caller,
-                                                   .at = c.time.now()}));
+  // Like a refund that was paid by hand, it is money that only the employee has seen.
+  TRY(console::within_limit(c, {limit_kind::cash_transfer, amount}, [&] {
+    return agency::record_billing_payment(*c.agencies, {.account = account.id,
+                                                        .request = request,
+                                                        .paid_on = body.date,
+                                                        .amount = amount,
+                                                        .reference = reference,
+                                                        .staff = c.caller,
+                                                        .at = c.time.now()});
+  }));
   c.audit_summary = fmt::format("{} on {}", count(amount), to_text(body.date));
   return billing_details_json(c, account);
 }

@@ -198,7 +198,6 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_single_departure_endpoints(table);
   console::add_breakdown_endpoints(table);
   console::add_role_limit_endpoints(table);
-  console::add_approval_endpoints(table);
 }
 
 api::middleware_chain chain_of(server& s, api::worker_pool& audit_writer) {
@@ -237,6 +236,7 @@ std::vector<http::route> api_routes(server& s) {
   connections::add_backup_endpoints(table, s.connected, backups, [&s] { s.jobs.wake(); });
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
   if (s.agencies.state() != nullptr) api::resellers::add_endpoints(table);
+  api::console::add_approval_endpoints(table);
   api::resellers::restrict_to_own_sales(table);
   api::ops::add_static_endpoints(table);
   auto const more_metrics = [&s,

@@ -120,6 +120,36 @@ TEST_F(approvals, counts_a_day_of_all_goodwill_and_no_repeat_or_refusal) {
   EXPECT_EQ(issue(500, sue), "ok");
 }
 
+TEST_F(approvals, counts_what_a_promo_code_can_cost) {
+  limit("finance", 1'000);
+  auto const create = [&](object const& terms) {
+    return outcome(admin_post("promo-codes", terms, fay));
+  };
+  auto const edit = [&](int uses) {
+    return outcome(
+        send("PUT", "admin/promo-codes/TEN", {{"amount_off", 100}, {"max_uses", uses}}, fay));
+  };
+  EXPECT_EQ(create({{"code", "TEN"}, {"amount_off", 100}, {"max_uses", 9}}), "ok");
+  EXPECT_EQ(edit(10), "ok");
+  EXPECT_EQ(edit(11), "approval_required");
+  EXPECT_EQ(edit(5), "ok");
+  EXPECT_EQ(outcome(admin_post("promo-codes/TEN/disable", {}, fay)), "ok");
+  EXPECT_EQ(outcome(admin_post("promo-codes/TEN/enable", {}, fay)), "approval_required");
+  EXPECT_EQ(decide("approve", latest(), staff), "done");
+  EXPECT_EQ(at(look("promo-codes"), "/promo_codes/0/status"), "active");
+
+  limit("finance", 1'000'000'000);
+  EXPECT_EQ(create({{"code", "ANY"}, {"amount_off", 1}}), "approval_required");
+  EXPECT_EQ(create({{"code", "FREE"}, {"percent_off", 100}, {"max_uses", 1}}), "approval_required");
+  auto const waiting = look("approvals");
+  expect_schema(waiting, "Approvals");
+  EXPECT_EQ(at(waiting, "/approvals/0/target"), "FREE");
+  EXPECT_EQ(at(waiting, "/approvals/0/unlimited"), "true");
+  EXPECT_EQ(decide("approve", latest(), hire("finn", "finance")), "above_own_limit");
+  EXPECT_EQ(decide("approve", latest(), staff), "done");
+  EXPECT_EQ(at(look("promo-codes?q=FREE"), "/total"), "1");
+}
+
 TEST_F(approvals, concurrent_requests_share_one_limit) {
   limit("support", 500);
   auto issued = std::atomic{0};

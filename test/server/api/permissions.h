@@ -1064,7 +1064,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"POST", "/api/v1/admin/imports/{kind}", access::staff, 404},
     {"GET", "/api/v1/admin/promo-codes", access::staff, 200, {}, {}, "support finance auditor"},
     {"POST", "/api/v1/admin/promo-codes", access::staff, 201,
-     R"({"code":"SPRING","percent_off":10})", "RESERVED", "finance"},
+     R"({"code":"SPRING","amount_off":10,"max_uses":1})", "RESERVED", "finance"},
     {"PUT", "/api/v1/admin/promo-codes/{id}", access::staff, 404, R"({"percent_off":10})",
      "RESERVED", "finance"},
     {"POST", "/api/v1/admin/promo-codes/{id}/disable", access::staff, 404, {}, {}, "finance"},

@@ -69,6 +69,16 @@ export default async function ({ open, step, t }) {
     await owner.inspect('report')
   })
 
+  await step('a promo code without a bound waits for the owner', async () => {
+    await owner.api('PUT', '/admin/grants', { username: 'demo', role: 'finance' })
+    await assert.rejects(agent.api('POST', '/admin/promo-codes', { code: 'HALF', percent_off: 50 }), /approval_required/)
+    await owner.goto('/approvals')
+    await visible(rowOf(owner, 'HALF').getByText(t('c.approvals.promo', { discount: '50%', uses: t('c.approvals.unlimited') })))
+    await owner.inspect('promo-code')
+    await decide('approve', 'HALF')
+    assert.equal((await owner.api('GET', '/admin/promo-codes?q=HALF')).total, 1)
+  })
+
   await step("the owner corrects a clerk's count", async () => {
     await owner.api('PUT', '/admin/grants', { username: 'demo', role: 'clerk' })
     const { shift_id } = await agent.api('POST', '/admin/shifts', { opening_float: 5000 })

@@ -13,6 +13,7 @@
 #include "contract/approvals.h"
 #include "identity/accounts/customer_directory.h"
 #include "platform/base/enum_table.h"
+#include "platform/text/json_members.h"
 #include "server/common/all_refusals.h"
 #include "server/console/approvals/caller_limits.h"
 #include "server/console/approvals/held_request.h"
@@ -57,10 +58,20 @@ contract::Approval approval_json(request_context const& c, limit_entry const& en
   out.operation = request.operation;
   if (!request.captures.empty()) out.target = request.captures.front();
   auto const body = boost::json::parse(request.body);
-  if (auto const* const reason = body.as_object().if_contains("reason");
-      reason != nullptr && reason->is_string()) {
-    out.reason = std::string{reason->get_string()};
+  auto const& fields = body.as_object();
+  for (auto const name :
+       {string_at(fields, "code"), string_at(object_at(fields, "buyer"), "name")}) {
+    if (request.captures.empty() && !name.empty()) out.target = std::string{name};
   }
+  for (auto const reason : {string_at(fields, "reason"), string_at(fields, "remark")}) {
+    if (!reason.empty()) out.reason = std::string{reason};
+  }
+  out.unlimited = contract::only_if(entry.amount == kUnlimitedAmount, true);
+  out.percent_off = int64_at(fields, "percent_off");
+  if (auto const off = int64_at(fields, "amount_off")) {
+    out.amount_off = contract::money(minor_units{*off}, entry.money);
+  }
+  out.max_uses = int64_at(fields, "max_uses");
   out.requested_by = cash_handler_json(c, entry.staff);
   out.requested_at = c.local(entry.at);
   out.own = entry.staff == c.caller;

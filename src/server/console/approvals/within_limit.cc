@@ -27,20 +27,21 @@ result<std::int64_t> claim_limit(request_context const& c, staff_spending const&
                    .captures = c.request.captures,
                    .query = c.request.query,
                    .key = std::string{c.request.header("idempotency-key").value_or("")},
-                   .body = TRY(body_meaning(c))};
+                   .body = TRY(body_meaning(c, spending.secret))};
   auto without_key = request;
   without_key.key.clear();
   // The margin is for the time that an attempt takes to reach the engine.
   auto const key_lifetime = milliseconds{c.catalog.limits.key_lifetime} * 9 / 10;
-  return c.counter.limits.claim(caller_as_requester(c, spending.kind),
-                                {.kind = spending.kind,
-                                 .money = c.schedule.money,
-                                 .amount = spending.amount,
-                                 .beneficiary = spending.beneficiary,
-                                 .fingerprint = fingerprint_of(c, request),
-                                 .meaning = fingerprint_of(c, without_key),
-                                 .repeatable_for = spending.repeatable_for.value_or(key_lifetime),
-                                 .request = to_text(request)});
+  return c.counter.limits.claim(
+      caller_as_requester(c, spending.kind),
+      {.kind = spending.kind,
+       .money = c.schedule.money,
+       .amount = spending.is_unlimited ? kUnlimitedAmount : spending.amount,
+       .beneficiary = spending.beneficiary,
+       .fingerprint = fingerprint_of(c, request),
+       .meaning = fingerprint_of(c, without_key),
+       .repeatable_for = spending.repeatable_for.value_or(key_lifetime),
+       .request = to_text(request)});
 }
 
 void settle_limit(request_context const& c, std::int64_t claim, std::optional<refusal_id> refused) {

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <type_traits>
 
 #include "back_office/counter/role_limits.h"
@@ -19,7 +20,17 @@ struct staff_spending {
   // For so long a repeat of the request moves no more money. None: as long as the engine remembers
   // an Idempotency-Key.
   std::optional<milliseconds> repeatable_for{};
+  bool is_unlimited = false;     // no amount bounds it, so it is above every limit
+  std::string_view secret = {};  // a field of the body that must not be stored
 };
+
+// What raising a credit limit gives away. Such a request has no key by which to know a repeat.
+inline staff_spending credit_raise(minor_units by, account_id beneficiary = {}) {
+  return {.kind = limit_kind::goodwill,
+          .amount = by,
+          .beneficiary = beneficiary,
+          .repeatable_for = milliseconds{0}};
+}
 
 // The engine remembers an issued voucher for a day longer.
 inline constexpr auto kVoucherRepeatableFor = std::chrono::days{7};
@@ -35,7 +46,7 @@ template <typename Move>
 std::invoke_result_t<Move> within_limit(request_context const& c,
                                         staff_spending const& spending,
                                         Move const& move_money) {
-  if (spending.amount <= minor_units{}) return move_money();
+  if (spending.amount <= minor_units{} && !spending.is_unlimited) return move_money();
   auto const claim = TRY(claim_limit(c, spending));
   auto moved = move_money();
   settle_limit(c, claim, moved ? std::nullopt : std::optional{moved.error().code});

@@ -38,16 +38,16 @@ const list = useList({
 })
 const columns = computed<Column<Approval>[]>(() => [
   { id: 'request', header: t('c.approvals.request') },
-  { id: 'amount', header: t('c.approvals.amount'), text: ({ amount }) => money(amount), numeric: true },
+  { id: 'amount', header: t('c.approvals.amount'), text: ({ amount, unlimited }) => (unlimited ? t('c.approvals.unlimited') : money(amount)), numeric: true },
   { id: 'status', header: t('c.approvals.status') },
 ])
 
 const isOpen = ({ status }: Approval) => status === 'pending' || status === 'approved'
 
-function decide(verb: 'approve' | 'decline', { approval_id, amount, requested_by }: Approval) {
+function decide(verb: 'approve' | 'decline', { approval_id, amount, unlimited, requested_by }: Approval) {
   return confirmAction({
-    heading: t(`c.approvals.${verb}Heading`, { amount: money(amount), name: requested_by.username ?? '–' }),
-    text: t(`c.approvals.${verb}Text`),
+    heading: t(`c.approvals.${verb}${unlimited ? 'Unlimited' : 'Heading'}`, { amount: money(amount), name: requested_by.username ?? '–' }),
+    text: t(unlimited && verb === 'approve' ? 'c.approvals.unlimitedText' : `c.approvals.${verb}Text`),
     action: t(`c.approvals.${verb}`),
     danger: verb === 'decline',
     run: () => approvalsApi[verb](approval_id).finally(list.reload),
