@@ -21,9 +21,11 @@ inline constexpr auto kCustomer = std::to_array<refusal_row>({
     {"email_not_correctable", 409, "只能更正免注册购票客户的邮箱。注册用户请在账号设置中自行修改",
      "Only a guest's email address can be corrected. Registered customers change theirs in their "
      "account"},
-    {"email_guards_voucher", 403, "该客户持有礼品卡或代金券，请由有权作废代金券的同事更正邮箱",
-     "This customer has a gift card or credit. Ask a colleague who may void vouchers to correct "
-     "the address"},
+    {"email_guards_voucher", 403,
+     "新邮箱将能看到该客户的代金券兑换码。请财务人员先作废仍有余额的礼品卡或代金券并补发新券，再更"
+     "正邮箱",
+     "The new address would get this customer's voucher codes. Ask finance to void and replace any "
+     "gift card or credit that has a balance, and then to correct the address"},
     {"setup_link_invalid", 403, "设置链接无效。请使用服务器最近一次启动时输出的链接",
      "This setup link is invalid. Use the link that the server printed when it last started"},
     {"setup_complete", 409, "已有管理员账号，请登录",

@@ -190,11 +190,11 @@ TEST_F(counter_products, takes_a_gift_card_and_the_rest_in_cash) {
   EXPECT_FALSE(audit_log().contains(code));
 }
 
-TEST_F(counter_products, shows_a_code_only_to_who_handled_the_order_and_to_finance) {
+TEST_F(counter_products, shows_a_code_only_to_who_sold_it) {
   auto const gift = sell_gift_card();
   EXPECT_EQ(voucher_of(gift, hire("colleague", "clerk")).status, 403);
   EXPECT_EQ(voucher_of(gift, hire("helpdesk", "support")).status, 403);
-  EXPECT_EQ(voucher_of(gift, hire("books", "finance")).status, 200);
+  EXPECT_EQ(voucher_of(gift, hire("books", "finance")).status, 403);
   EXPECT_EQ(voucher_of(pay(post("card-orders", {{"product", "gift"}})), clerk).status, 403);
   auto const unpaid = counter("counter/card-orders", {{"card", object{{"product", "gift"}}}});
   EXPECT_EQ(text_at(voucher_of(unpaid, clerk), "/code"), "unknown_voucher");

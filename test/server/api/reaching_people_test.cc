@@ -166,6 +166,11 @@ TEST_F(reaching_people, lets_no_clerk_redirect_the_link_to_a_voucher) {
   auto const credited = buy({ride("G1")});
   post(order_path(credited) + "/refunds", {{"as_credit", true}});
   auto const code = at(get(order_path(credited) + "/voucher"), "/code");
+  EXPECT_EQ(text_at(send("PUT", "admin/" + order_path(credited) + "/email",
+                         {{"email", "other@example.org"}}, staff),
+                    "/code"),
+            "email_guards_voucher")
+      << "nor anybody else, while it has a balance";
   check_out_as("li@example.org");
   auto const redeemed = post("orders", purchase({ride("G1")}));
   post(order_path(redeemed) + "/vouchers", {{"code", code}});

@@ -6,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "back_office/order_index/order_lookup.h"
+#include "back_office/order_index/timeline.h"
 #include "back_office/order_notes/staff_commands.h"
 #include "back_office/reporting/reporting_store.h"
 #include "platform/base/await_result.h"
@@ -90,8 +91,24 @@ result<sales_channel> channel_of_order(request_context const& c, order_id order)
 }
 
 bool may_see_voucher(request_context const& c, order_id order) {
-  return (caller_may(c, "voidVoucher") || has_staff_command(c.records, order, c.caller)) &&
-         channel_of_order(c, order) == sales_channel::counter;
+  constexpr auto kHandOverFor = std::chrono::minutes{15};
+  constexpr auto kEntriesMax = std::size_t{100};
+  if (!c.reporting.catch_up() || channel_of_order(c, order) != sales_channel::counter) return false;
+  auto const entries = c.reporting.read([&](sql::connection& db) {
+    auto const indexed = find_indexed_order(db, order);
+    return indexed ? timeline_of(db, indexed->number, kEntriesMax) : std::vector<timeline_entry>{};
+  });
+  auto const is_card =
+      std::ranges::count(entries, timeline_kind::card_ordered, &timeline_entry::kind) > 0;
+  return std::ranges::any_of(entries, [&](timeline_entry const& each) {
+    auto const is_refund =
+        each.kind == timeline_kind::refunded || each.kind == timeline_kind::card_refunded;
+    auto const fills_voucher = (is_card && each.kind == timeline_kind::paid) ||
+                               (is_refund && each.method == payment_method::voucher) ||
+                               each.kind == timeline_kind::compensated;
+    return fills_voucher && c.time.now() < each.at + kHandOverFor &&
+           (each.staff == c.caller || staff_of_command(c.records, order, each.seq) == c.caller);
+  });
 }
 
 result<reply> submit_for_owner(request_context const& c,

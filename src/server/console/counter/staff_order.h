@@ -42,8 +42,8 @@ sales::order_service counter_orders(request_context const&);
 // That of its booking's first order.
 result<sales_channel> channel_of_order(request_context const&, order_id);
 
-// Whether the caller may see the code of the order's gift card or credit, to hand it over. Only
-// the buyer sees that of a booking that was not sold at a counter.
+// Whether the caller may see the code of the order's gift card or credit, to hand it over: for a
+// short while after they have sold it or made the refund, and only if it was sold at a counter.
 bool may_see_voucher(request_context const&, order_id);
 
 // Lets the order's timeline name the staff member: the journal has the command as the owner's.

@@ -22,6 +22,7 @@
 #include "server/v1/contact_address.h"
 #include "server/v1/guest_access.h"
 #include "server/v1/passenger_changes.h"
+#include "server/v1/vouchers.h"
 
 // Corrections of a passenger's name and of a guest's email address.
 
@@ -70,10 +71,12 @@ result<contract::CorrectedEmail> correct_order_email(request_context const& c,
   auto const grant = guest_grant{.account = account, .order = {}, .expires_at = {}};
   auto const orders = TRY(v1::guest_orders(c, grant));
   // The link in the email shows the code of a gift card, of credit, or of a refunded voucher.
-  if (!caller_may(c, "voidVoucher") && std::ranges::any_of(orders, [&](stored_order const& each) {
-        return each.vouchers != voucher_amounts{} && !may_see_voucher(c, each.order);
-      })) {
-    return refuse(refusal_code::email_guards_voucher);
+  for (auto const& each : orders) {
+    if (each.vouchers == voucher_amounts{} || may_see_voucher(c, each.order)) continue;
+    if (!caller_may(c, "voidVoucher") ||
+        TRY(v1::voucher_states(c, {each.vouchers.voucher})).at(0).spendable() > minor_units{}) {
+      return refuse(refusal_code::email_guards_voucher);
+    }
   }
   TRY(v1::replace_guest_email(c, {.account = account, .address = email, .is_by_staff = true}));
   for (auto const& each : orders) {

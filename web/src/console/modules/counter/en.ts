@@ -59,10 +59,10 @@ export default {
     take: 'Voucher or gift card',
     sold: 'Sold. {voucher} paid by voucher and {rest} at the counter.',
     show: 'Show code',
-    notYours: 'Only the buyer can see the code. For a counter sale, ask finance staff or the clerk who handled it.',
+    notYours: 'Staff see a code only for 15 minutes, and only if they sold the card or made the refund. The buyer has it in their booking. If it is lost, finance voids the voucher and issues a new one.',
     credited: '{amount} was refunded as a voucher.',
     creditWay: 'The customer gets a voucher code, and no money.',
-    backToVoucher: 'What a voucher paid goes back to that voucher.',
+    backToVoucher: 'What a voucher paid goes back to that voucher, or to a new one if it is void.',
     refunded: 'Refunded as a voucher. Give the customer the code.',
   },
   extras: {
