@@ -412,7 +412,7 @@ schemas:
       amount: {$ref: Money}
       tender: {$ref: Tender, description: Of the method `counter`.}
       voucher: {type: string, description: "Of the method `voucher`: the first four characters of its code."}
-      unusable: {type: boolean, description: "In a quote: true if that voucher is void or blocked."}
+      unusable: {type: boolean, description: "In a quote: true if that voucher is blocked, because its payment was reversed."}
 
   BookingRefund:
     type: object

@@ -116,7 +116,7 @@ operations:
       - name: refunded_to
         in: query
         required: false
-        description: Instead, the voucher that paid and got a refund, by its index in the booking's `money.refunded_to`.
+        description: Instead, a voucher that got a refund, by its index in the booking's `money.refunded_to`.
         schema: {type: integer, minimum: 0, maximum: 10000}
     responses:
       200: {description: The voucher., schema: Voucher}

@@ -30,8 +30,8 @@ operations:
   voidRegisterEntry:
     route: POST /api/v1/admin/vouchers/{id}/void
     summary: Void a voucher or pass permanently
-    description: "Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again; what a refund later gives
-      back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do."
+    description: "Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again. Refunds of those
+      tickets go to a new voucher; what an unpaid order gives back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do."
     permission: {zh: 按编号作废代金券或通票, en: Void a voucher or pass in the register, roles: [finance]}
     priority: money
     audit: status_only

@@ -505,9 +505,13 @@ void model::pay_back(order_id id, cents amount, refund_route const& route, vouch
   for (auto const& part : route) {
     if (part.method == payment_method::sandbox) continue;
     auto const from = std::ranges::find(booking.paid_with, part.payment, &funds::payment);
-    demand(from != booking.paid_with.end() && may_return(*from) && from->voucher == part.voucher &&
+    demand(from != booking.paid_with.end() && may_return(*from) &&
                (from->left -= count(part.amount)) >= 0,
            "{} gives a payment back more than it brought", id);
+    demand(from->voucher == part.voucher || void_.contains(from->voucher),
+           "{} refunds another voucher than the one that paid", id);
+    demand(!void_.contains(part.voucher) || order(id).is_abandoned(), "{} refunds a void voucher",
+           id);
     demand(!has_money_since(from->at), "{} refunds a payment before a later one", id);
     amount -= count(part.amount);
     if (part.voucher != voucher_id{}) {

@@ -5,7 +5,7 @@ import { Agency } from './agency-office.mjs'
 import { mockProviders } from './mock-providers.mjs'
 import { newFolder, removeFolder, run, Server } from './server.mjs'
 
-export const title = 'agency-billing: top-ups are credited once, and users see their own prices'
+export const title = 'agency-billing: top-ups are credited once and debited when reversed, funds have a limit, and users see their own prices'
 
 const admin = '/api/v1/admin/agency'
 const topUps = '/api/v1/agency/top-ups'
@@ -88,6 +88,41 @@ async function reconciled(check, { agency, mock }) {
   check('the statement agrees, and nothing is paid back', /2 lines, all agree/.test(outcome) && mock.refunds === 0, outcome)
 }
 
+async function reversed(check, { agency, server, mock, notify, balance }) {
+  const paid = (fen) => [...mock.payments].find(([, each]) => each.fen === fen)[0]
+  const twice = (id, changes) => Promise.all([notify(id, changes), notify(id, changes)])
+  await twice(paid(2000), { isRefunded: true })
+  check('a refund at Alipay is debited once', (await balance()) === 130.5)
+  await agency.told('POST', `${admin}/members/payer/funds`, { kind: 'deduction', amount: '-100', remark: 'spent' })
+  await twice(paid(10_050), { dispute: 'lost' })
+  await server.kill()
+  await server.start()
+  await notify(paid(10_050), { dispute: 'lost' })
+  check('a lost dispute is debited once, even if the money is spent', (await balance()) === -70)
+  await server.stop()
+  run('verify', '--data', server.data)
+  await server.start()
+  await twice(paid(10_050), { dispute: 'won' })
+  check('it is credited again if the bank changes its mind', (await balance()) === 30.5)
+}
+
+async function limited(check, { agency, server, balance }) {
+  const finance = await agency.client.signIn('fay')
+  run('staff', 'appoint', 'fay', '--role', 'finance', '--data', server.data)
+  const before = await balance()
+  const ask = async (path, body, method = 'POST') => (await agency.client.call(method, path, { token: finance, key: JSON.stringify(body).replace(/\W/g, ''), body })).body.code ?? 'ok'
+  const recharge = (amount) => ask(`${admin}/members/payer/funds`, { kind: 'recharge', amount, remark: 'transfer' })
+  const answers = [await recharge('100'), await recharge('1000000')]
+  check('finance adds a little to funds, but no million', answers.join() === 'ok,approval_required' && (await balance()) === before + 100, answers.join())
+  const [{ approval_id: id }] = (await agency.told('GET', '/api/v1/admin/approvals')).approvals
+  await agency.told('POST', `/api/v1/admin/approvals/${id}/approve`)
+  check('a second person adds it, once', (await recharge('1000000')) === 'ok' && (await balance()) === before + 1_000_100)
+  await agency.told('PUT', '/api/v1/admin/role-limits/administrator', { goodwill: 100, waiver: null, cash_transfer: null })
+  const raise = (path, body) => agency.client.call('PUT', path, { token: agency.staff, body })
+  const raises = [await raise(`${admin}/members/payer`, { credit: '5000' }), await raise('/api/v1/admin/resellers/payer', { commission_rate: 0, credit_limit: 500_000 })]
+  check('credit counts too', raises.every(({ body }) => body.code === 'approval_required'), raises.map(({ text }) => text).join())
+}
+
 async function bounded(check, { begin }) {
   const answers = await Promise.all(Array.from({ length: 12 }, (_, i) => begin(`many-${i}`, '10')))
   const codes = answers.map(({ status, body }) => body.code ?? status).sort()
@@ -133,7 +168,7 @@ export async function drill(check) {
     await server.stop()
     server.settings.push('--payments', mock.file)
     await server.start()
-    for (const part of [refusals, notified, killed, reconciled, bounded, priceList]) await part(check, world)
+    for (const part of [refusals, notified, killed, reconciled, reversed, bounded, priceList, limited]) await part(check, world)
   } finally {
     agency.close()
     await server.stop()

@@ -7,10 +7,13 @@ import { join } from 'node:path'
 
 const secret = 'k'.repeat(32)
 
-// Stripe's signed notice that a payment was made.
-export function stripeNotice(id, { fen, currency = 'cny', key = secret }) {
-  const body = JSON.stringify({ type: 'payment_intent.succeeded', data: { object: { id: `t_${id}`, amount_received: fen, currency, metadata: { payment: id } } } })
+// Stripe's signed notice that a payment was made, or with `dispute`, that its dispute has this status.
+export function stripeNotice(id, { fen, currency = 'cny', key = secret, dispute }) {
   const now = Math.floor(Date.now() / 1000)
+  const [type, object] = dispute
+    ? ['charge.dispute.closed', { id: `dp_${id}`, object: 'dispute', amount: fen, currency, created: now, payment_intent: `t_${id}`, status: dispute }]
+    : ['payment_intent.succeeded', { id: `t_${id}`, amount_received: fen, currency, metadata: { payment: id } }]
+  const body = JSON.stringify({ type, created: now, data: { object } })
   return { body, headers: { 'stripe-signature': `t=${now},v1=${createHmac('sha256', key).update(`${now}.${body}`).digest('hex')}` } }
 }
 
@@ -70,7 +73,8 @@ export async function mockProviders(folder) {
     const send = async (body, headers) => (await fetch(`${url}/api/v1/payment-notices/${provider}`, { method: 'POST', body, headers })).status
     if (provider === 'alipay') {
       const fields = { app_id: '1', out_trade_no: id, seller_id: '2', total_amount: yuan(fen), trade_no: `t_${id}`, trade_status: 'TRADE_SUCCESS' }
-      return send(new URLSearchParams({ ...fields, sign_type: 'RSA2', sign: signed(Object.entries(fields).map((each) => each.join('=')).join('&')) }))
+      if (changes.isRefunded) Object.assign(fields, { out_biz_no: `r_${id}`, refund_fee: yuan(fen), trade_status: 'TRADE_CLOSED' })
+      return send(new URLSearchParams({ ...fields, sign_type: 'RSA2', sign: signed(Object.entries(fields).sort().map((each) => each.join('=')).join('&')) }))
     }
     const { body, headers } = stripeNotice(id, { ...payments.get(id), ...changes })
     return send(body, headers)

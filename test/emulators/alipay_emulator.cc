@@ -278,6 +278,18 @@ outbound::call alipay_emulator::notice_of(trade const& of) {
   return notice(notice_fields(of), ours_, of.notices);
 }
 
+outbound::call alipay_emulator::refund_on_platform(std::string const& number, minor_units amount) {
+  auto& of = *find(number);
+  auto const name = new_number("2027", 12);
+  give_back(of, name, amount, of.reference);
+  auto all = notice_fields(of);
+  all["out_biz_no"] = name;
+  all["refund_fee"] = yuan(of.refunded());
+  all["gmt_refund"] = local_time(now());
+  if (of.refunded() == of.amount) all["trade_status"] = "TRADE_CLOSED";
+  return notice(std::move(all), ours_, of.notices);
+}
+
 std::vector<outbound::call> alipay_emulator::forgeries_of(trade const& of) {
   auto const with = [&](char const* name, std::string value) {
     auto all = notice_fields(of);

@@ -37,6 +37,9 @@ class alipay_emulator final : public emulator {
   std::string scan(std::string_view qr_text);
   std::string open_page(std::string_view url);
 
+  // Staff refund on the merchant platform. Gives Alipay's notice of it.
+  outbound::call refund_on_platform(std::string const& number, minor_units);
+
   outbound::call notice_of(trade const&) override;
   std::vector<outbound::call> forgeries_of(trade const&) override;
   std::span<seconds const> schedule() const override;

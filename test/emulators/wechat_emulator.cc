@@ -363,8 +363,9 @@ outbound::call wechat_emulator::notice(json::object const& order,
                                        std::string const& url) {
   auto resource = sealed(json::serialize(order), "transaction", api_key);
   resource["original_type"] = "transaction";
+  auto const* const type = order.contains("refund_id") ? "REFUND.SUCCESS" : "TRANSACTION.SUCCESS";
   auto const body = json::serialize(json::object{{"id", "EV-" + text_at(order, "transaction_id")},
-                                                 {"event_type", "TRANSACTION.SUCCESS"},
+                                                 {"event_type", type},
                                                  {"resource_type", "encrypt-resource"},
                                                  {"resource", std::move(resource)}});
   auto headers = signature_of(body, by);
@@ -381,6 +382,22 @@ outbound::call wechat_emulator::notice_of(trade const& of) {
                           ? envelope{public_key_id_, now(), &public_key_.value()}
                           : now_sealed();
   return notice(order_text(of), signer, account_.api_key, of.notices);
+}
+
+outbound::call wechat_emulator::refund_on_platform(std::string const& number, minor_units amount) {
+  auto& of = *find(number);
+  auto const name = new_number("2027", 12);
+  auto const id = new_number("50300", 24);
+  give_back(of, name, amount, id);
+  accepted_.emplace(name, accepted_refund{number, now()});
+  return notice({{"mchid", account_.merchant_id},
+                 {"out_trade_no", number},
+                 {"transaction_id", of.reference},
+                 {"out_refund_no", name},
+                 {"refund_id", id},
+                 {"refund_status", "SUCCESS"},
+                 {"amount", json::object{{"total", count(of.amount)}, {"refund", count(amount)}}}},
+                now_sealed(), account_.api_key, of.notices);
 }
 
 std::vector<outbound::call> wechat_emulator::forgeries_of(trade const& of) {

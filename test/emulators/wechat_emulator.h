@@ -64,6 +64,9 @@ class wechat_emulator final : public emulator {
   // Another merchant of the same provider.
   void use_account(std::string merchant_id, std::string api_key);
 
+  // Staff refund on the merchant platform. Gives WeChat Pay's notice of it.
+  outbound::call refund_on_platform(std::string const& number, minor_units);
+
   outbound::call notice_of(trade const&) override;
   std::vector<outbound::call> forgeries_of(trade const&) override;
   std::span<seconds const> schedule() const override;

@@ -13,6 +13,7 @@ void apply(book& b, funds_changed const& e, instant at) {
   CHECK(b.paid_requests.add(e.what.request, payment_of(e.what)));
   b.paid.push_back({at, e.what.request});
   move_money(b, e, {});
+  if (e.what.is_reversal()) b.money.note_overdraft(e.what.user);
 }
 
 void apply(book& b, credit_set const& e, instant) {

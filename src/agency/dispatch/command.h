@@ -35,7 +35,7 @@ struct accept_task {
   fine_units fee{};                // captured when it is done
   bool is_charged_always = false;  // or, whatever comes of it, once a terminal has begun it
   fine_units fare_most{};          // what the tickets may cost; only staff can charge more
-  instant deadline{};      // not begun by then it is expired; 0: it waits for ever
+  instant deadline{};              // not begun by then it is expired; 0: it waits for ever
   std::uint8_t attempts_max = 3;
   feature_set needs{};  // of its terminal
   friend bool operator==(accept_task const&, accept_task const&) = default;
@@ -133,6 +133,11 @@ struct change_funds {
   digest128 request{};  // asked again, it happened once
   account_id staff{};
   std::optional<task_id> task{};  // what it is about
+
+  // A provider has taken a top-up back. The money is gone, whatever the user has left.
+  bool is_reversal() const {
+    return why == reason::recharge && staff == account_id{} && amount < fine_units{};
+  }
   friend bool operator==(change_funds const&, change_funds const&) = default;
 };
 // A change of a user's funds at the expense of `change.staff`, whose own balance changes by the

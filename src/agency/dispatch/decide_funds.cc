@@ -25,7 +25,7 @@ result<decision> decide(book const& b, change_funds const& asked, instant) {
   if (!is_sensible(asked) || next + own.held > kBalanceMax) {
     return refuse(refusal_code::invalid_field, "amount");
   }
-  if (count(asked.amount) < 0 && count(next) < -count(own.credit)) {
+  if (count(asked.amount) < 0 && count(next) < -count(own.credit) && !asked.is_reversal()) {
     return refuse(refusal_code::insufficient_balance);
   }
   return decision{.happened = {funds_changed{asked}}, .answer = {}};
@@ -80,7 +80,7 @@ result<decision> decide(book const& b, set_credit const& asked, instant) {
     return refuse(refusal_code::invalid_field, "limit");
   }
   auto const own = b.money.of(asked.user);
-  if (count(own.cash) < -count(asked.limit)) {
+  if (asked.limit < own.credit && count(own.cash) < -count(asked.limit)) {
     return refuse(refusal_code::insufficient_balance);
   }
   return own.credit == asked.limit ? decision{}

@@ -170,7 +170,7 @@ flaw_text funds_flaw(book const& b, sums const& all) {
     if (count(own.held) != (open == all.held.end() ? 0 : open->second)) {
       return fmt::format("user {}: held is not the sum of open holds", std::to_underlying(user));
     }
-    if (count(own.cash) < -count(own.credit)) {
+    if (count(own.cash) < -count(own.credit) && !b.money.was_overdrawn(user)) {
       return fmt::format("user {} is below the credit limit", std::to_underlying(user));
     }
     cash += count(own.cash);

@@ -19,6 +19,10 @@ void purse::move(transfer const& moved) {
   change(moved.to, moved.amount);
 }
 
+void purse::note_overdraft(account_id user) {
+  if (auto const own = of(user); count(own.cash) < -count(own.credit)) overdrawn_.insert(user);
+}
+
 funds purse::of(account_id user) const {
   auto const found = users_.find(user);
   return found == users_.end() ? funds{} : found->second;
@@ -26,6 +30,7 @@ funds purse::of(account_id user) const {
 
 void purse::restore(account_id user, funds const& own) {
   users_[user] = own;
+  note_overdraft(user);
 }
 
 void purse::restore(fund which, fine_units amount) {

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 
 #include "agency/dispatch/dispatcher.h"
 #include "agency/dispatch/money.h"
@@ -13,6 +14,9 @@ class purse {
  public:
   void move(transfer const&);
   void set_credit(account_id user, fine_units limit) { users_[user].credit = limit; }
+  // After a reversal, which alone can take a user below the credit limit.
+  void note_overdraft(account_id);
+  bool was_overdrawn(account_id user) const { return overdrawn_.contains(user); }
 
   funds of(account_id) const;
   fine_units balance(fund which) const { return balances_[std::to_underlying(which)]; }
@@ -25,6 +29,7 @@ class purse {
  private:
   std::map<account_id, funds> users_;
   std::array<fine_units, kFunds> balances_{};
+  std::set<account_id> overdrawn_;  // not saved: a snapshot's balances tell
 };
 
 }  // namespace chepiao::agency

@@ -15,10 +15,14 @@
 namespace chepiao::bureau {
 namespace {
 
+// A top-up's remark ends with its id; after an erasure has deleted that, its time tells the method.
 // A change that was passed on is followed, after its entry, by its opposite.
 constexpr auto kFundsMoves = std::string_view{
     "SELECT id, at, user, amount, task, why, staff, CASE WHEN why = 0 AND staff = 0 THEN"
-    " coalesce((SELECT method FROM top_ups t WHERE t.paid_at >= c.at AND t.user = c.user"
+    " coalesce((SELECT t.method FROM funds_remarks r JOIN top_ups t"
+    " ON t.id = substr(r.remark, length(r.remark) - 31) WHERE r.user = c.user"
+    " AND r.request = c.request),"
+    " (SELECT method FROM top_ups t WHERE t.paid_at >= c.at AND t.user = c.user"
     " ORDER BY paid_at LIMIT 1), '') ELSE '' END"
     " FROM funds_changes c WHERE id > ? AND at >= ? AND at < ? AND user <> staff AND NOT EXISTS"
     " (SELECT 1 FROM funds_changes o WHERE o.id = c.id + 2 AND o.user = c.staff"

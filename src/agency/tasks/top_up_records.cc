@@ -1,5 +1,6 @@
 #include "agency/tasks/top_up_records.h"
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -75,6 +76,47 @@ agency::change_funds recharge_of(top_up const& paid) {
           .request = request_digest(account_id{}, fmt::format("top-up {}", to_text(paid.id)))};
 }
 
+// The same for its credit and its reversals.
+std::string remark_of(top_up const& paid) {
+  return fmt::format("{} {}", paid.method, to_text(paid.id));
+}
+
+std::optional<top_up> reversed_top_up(sql::connection& db, top_up_reversal const& what) {
+  if (what.payment) return find_top_up(db, *what.payment);
+  auto query = db.prepare(fmt::format("{} WHERE method = ? AND reference = ?", kEveryTopUp));
+  return fill(query, what.method, what.payment_reference).step() ? std::optional{top_up_in(query)}
+                                                                 : std::nullopt;
+}
+
+// What the top-up has added to the balance, less its reversals.
+agency::fine_units left_of_top_up(sql::connection& db, top_up const& paid) {
+  auto query = db.prepare(
+      "SELECT coalesce(sum(c.amount), 0) FROM funds_changes c JOIN funds_remarks r"
+      " ON r.user = c.user AND r.request = c.request WHERE c.user = ? AND c.staff = 0"
+      " AND r.remark = ?");
+  auto const remark = remark_of(paid);
+  fill(query, paid.user, remark).step();
+  return value_at<agency::fine_units>(query, 0);
+}
+
+// Nothing if the balance is as the reversal leaves it.
+std::optional<agency::change_funds> change_for(sql::connection& db,
+                                               top_up const& paid,
+                                               top_up_reversal const& what) {
+  auto out = recharge_of(paid);
+  out.request = request_digest(account_id{}, fmt::format("reversal {}", what.reference));
+  auto debited = db.prepare("SELECT amount FROM funds_changes WHERE request = ?");
+  if (fill(debited, out.request).step()) {
+    out.amount = agency::fine_units{} - value_at<agency::fine_units>(debited, 0);
+    out.request = request_digest(account_id{}, fmt::format("cancelled {}", what.reference));
+    return what.is_cancelled ? std::optional{out} : std::nullopt;
+  }
+  // Alipay reports the refund that closes a trade with the sum of all its refunds.
+  out.amount = agency::fine_units{} -
+               std::min(fine_units_of(what.amount, what.money), left_of_top_up(db, paid));
+  return what.is_completed && count(out.amount) < 0 ? std::optional{out} : std::nullopt;
+}
+
 // After the journal, so that a top-up is never stored as paid without its credit.
 void mark_paid(writer& w, payment_id id, std::string reference) {
   w.write_after([&w, id, reference = std::move(reference), now = w.now()] {
@@ -118,8 +160,7 @@ void top_up_records::credit(payment_id id,
                     (!known->reference.empty() && known->reference != reference)) {
                   return refuse(refusal_code::payment_mismatch);
                 }
-                TRY(change_funds_once(writer_, recharge_of(*known),
-                                      fmt::format("{} {}", known->method, to_text(id))));
+                TRY(change_funds_once(writer_, recharge_of(*known), remark_of(*known)));
                 mark_paid(writer_, id, reference);
                 return {};
               });
@@ -138,6 +179,18 @@ void top_up_records::close(payment_id id, told<void> done) {
       });
     }
     return {};
+  });
+}
+
+void top_up_records::reverse(top_up_reversal what, told<void> done) {
+  writer_.ask(std::move(done), [this, what = std::move(what)]() -> result<void> {
+    auto const paid = reversed_top_up(writer_.db(), what);
+    if (!paid || paid->state != top_up_state::paid) return refuse(refusal_code::unknown_payment);
+    if (what.method != paid->method || what.money != paid->money) {
+      return refuse(refusal_code::payment_mismatch);
+    }
+    auto const change = change_for(writer_.db(), *paid, what);
+    return change ? change_funds_once(writer_, *change, remark_of(*paid)) : result<void>{};
   });
 }
 

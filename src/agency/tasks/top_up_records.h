@@ -44,6 +44,18 @@ struct top_up {
   std::string reference{};  // the provider's transaction number
 };
 
+// A dispute of a top-up, or a refund of it at the provider.
+struct top_up_reversal {
+  std::optional<payment_id> payment;  // if the provider names it; else by the next two
+  std::string method;
+  std::string payment_reference;
+  std::string reference;  // the provider's id of the dispute or refund
+  minor_units amount{};
+  currency money{};
+  bool is_completed = false;  // the payer has the money
+  bool is_cancelled = false;  // the operator has it; with neither, it is not decided
+};
+
 // The stored top-ups. A top-up is credited by a journal event whose request id is made from the
 // payment's id, so repeating any step after a crash credits it once. Thread-safe; methods that
 // return a value read the disk.
@@ -59,6 +71,9 @@ class top_up_records {
   void credit(payment_id, minor_units paid, std::string reference, told<void>);
   // Records that nothing was paid. Refusal: unknown_payment.
   void close(payment_id, told<void>);
+  // Debits a completed reversal once, even below the credit limit, and credits it again if it is
+  // cancelled. Refusals: unknown_payment, payment_mismatch.
+  void reverse(top_up_reversal, told<void>);
 
   std::optional<top_up> find(payment_id) const;
   // Newest first; of one user or of all.

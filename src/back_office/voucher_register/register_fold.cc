@@ -51,8 +51,11 @@ class register_fold final : public reporting_fold {
     on(e);
     if constexpr (requires { e.refunded_to; }) {
       for (auto const& part : e.refunded_to) {
-        log(part.voucher,
-            {.step = register_step::returned, .amount = part.amount, .order = e.order});
+        if (auto const known = number_of(part.voucher)) {
+          log(known, {.step = register_step::returned, .amount = part.amount, .order = e.order});
+        } else {  // it replaces a void one
+          credit(part.voucher, {.amount = part.amount, .order = e.order});
+        }
       }
     }
   }

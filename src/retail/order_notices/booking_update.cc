@@ -67,6 +67,10 @@ void booking_update::use_engine_view(booking_view live) {
 booking_update update_of(stored_booking const& stored,
                          std::vector<order_news> news,
                          catalog_snapshot const& catalog) {
+  // The news of what a reversal has ended says that there was one.
+  if (std::ranges::any_of(news, [](auto const& n) { return n.is_reversal && !n.payment; })) {
+    std::erase_if(news, [](auto const& n) { return n.is_reversal && n.payment; });
+  }
   std::ranges::stable_sort(news, {}, news_rank);
   auto out = booking_update{.booking = {},
                             .money = stored.money,
@@ -86,6 +90,11 @@ booking_update update_of(stored_booking const& stored,
     if (!each.payment && each.credit == voucher_id{}) returned += each.amount;
   }
   out.split = refund_split(stored, out.news.front().at, returned);
+  for (auto const& each : out.split) {
+    if (is_replacement_voucher(stored, each.source.voucher)) {
+      out.new_vouchers.push_back(each.source.voucher);
+    }
+  }
   if (auto const refunds = refunds_of(stored)) {
     out.is_due_at_counter = refunds->due_at_counter > minor_units{};
   }

@@ -267,7 +267,7 @@ std::string refund_route(draft const& d) {
 }
 
 void add_amounts(draft& d) {
-  if (d.update.kind() == letter_kind::refund_failed) {
+  if (d.update.kind() == letter_kind::refund_failed || d.update.news.front().is_reversal) {
     return;  // they would show it as refunded
   }
   if (auto const& first = d.update.first_order();

@@ -10,15 +10,6 @@
 namespace chepiao::booking_mail {
 namespace {
 
-void add_voucher_code(draft& d, voucher_id voucher) {
-  if (!d.buyers.voucher_code) {
-    d.add(d.say("email.card.code_on_page"));
-    return;
-  }
-  d.add(d.buyers.voucher_code(voucher), block_style::highlight);
-  d.add(d.say("ticket.voucher.note"));
-}
-
 std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pass) {
   auto out = std::vector<outbound::email_row>{
       {d.say("ticket.pass.holder"),
@@ -34,6 +25,15 @@ std::vector<outbound::email_row> pass_rows(draft const& d, card_terms const& pas
 }
 
 }  // namespace
+
+void add_voucher_code(draft& d, voucher_id voucher) {
+  if (!d.buyers.voucher_code) {
+    d.add(d.say("email.card.code_on_page"));
+    return;
+  }
+  d.add(d.buyers.voucher_code(voucher), block_style::highlight);
+  d.add(d.say("ticket.voucher.note"));
+}
 
 headline card_headline(draft const& d, order_news const& news, card_terms const& card) {
   auto const values = text_map{{"name", d.words().name(card.name)},
@@ -75,7 +75,7 @@ void add_card(draft& d, bool has_account) {
     d.add(d.say(has_account ? "email.card.may_reserve" : "email.card.may_reserve_at_counter"));
   } else if (is_valid && is_pass) {
     d.add(d.say(has_account ? "email.card.reserve" : "email.card.reserve_at_counter"));
-  } else if (is_valid) {
+  } else if (is_valid && !d.update.news.front().is_reversal) {
     add_voucher_code(d, order.vouchers.voucher);
   }
 }

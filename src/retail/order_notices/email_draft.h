@@ -75,6 +75,7 @@ headline card_headline(draft const&, order_news const&, card_terms const&);
 // The booking's pass or gift card, if it is one.
 void add_card(draft&, bool has_account);
 // The credit that the news has put on vouchers, with their codes.
+void add_voucher_code(draft&, voucher_id);
 void add_credit(draft&);
 
 // The greeting, the subject and what happened.

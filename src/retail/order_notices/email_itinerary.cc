@@ -245,8 +245,9 @@ void add_void_tickets(draft& d) {
   auto const warning =
       d.update.kind() == letter_kind::order_moved      ? d.say("email.itinerary.void_moved")
       : d.update.kind() != letter_kind::order_refunded ? d.say("email.itinerary.void_replaced")
-      : d.pass_rides_in(ended) == ended.size()         ? d.say("email.itinerary.void_cancelled")
-                                                       : d.say("email.itinerary.void_refunded");
+      : d.pass_rides_in(ended) == ended.size() || d.update.news.front().is_reversal
+          ? d.say("email.itinerary.void_cancelled")
+          : d.say("email.itinerary.void_refunded");
   auto cards = std::vector<email_block>{};
   for (auto const id : ended) {
     auto const& leg = d.update.order(id.order).routes.at(id.index).current();

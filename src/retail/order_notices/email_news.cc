@@ -239,9 +239,24 @@ headline import_headline(draft const& d, order_id order) {
   return {d.say("email.subject.imported", values), d.say("email.news.imported", values)};
 }
 
+headline reversal_headline(draft const& d, order_news const& news) {
+  auto const values = text_map{{"amount", d.money(news.amount)}, {"reference", d.reference()}};
+  if (news.payment) {
+    return {d.say("email.subject.reversed", values), d.say("email.reversed.payment", values)};
+  }
+  if (news.kind == letter_kind::waitlist_ended) {
+    return {d.say("email.subject.waitlist_ended"), d.say("email.reversed.waitlist", values)};
+  }
+  if (d.update.order(news.order).card) {
+    return {d.say("email.subject.pass_voided"), d.say("email.reversed.pass", values)};
+  }
+  return {d.say("email.subject.tickets_reversed"), d.say("email.reversed.tickets", values)};
+}
+
 }  // namespace
 
 headline headline_for(draft const& d, order_news const& news) {
+  if (news.is_reversal) return reversal_headline(d, news);
   if (news.is_sale() && d.update.order(news.order).is_opening && d.buyers.former_reference) {
     return import_headline(d, news.order);
   }

@@ -41,6 +41,7 @@ std::string agency_refund_route(draft const& d) {
 }
 
 void add_refund_news(draft& d) {
+  if (d.update.news.front().is_reversal) return;
   auto const amount = returned_by(d.update) - credited_by(d.update);
   if (amount <= minor_units{} || d.update.kind() == outbound::letter_kind::refund_failed) return;
   auto const say_refund = [&](std::string const& how) {
@@ -75,7 +76,13 @@ void add_refund_news(draft& d) {
                                      : "email.payment.paid_out";
     d.add(d.update.is_due_at_counter ? staff_refund_route(d) : d.say(paid_out));
   }
-  if (has(payment_method::voucher)) d.add(d.say("email.payment.voucher_again"));
+  for (auto const voucher : d.update.new_vouchers) {
+    d.add(d.say("email.payment.voucher_replaced"));
+    add_voucher_code(d, voucher);
+  }
+  if (has(payment_method::voucher) && d.update.new_vouchers.empty()) {
+    d.add(d.say("email.payment.voucher_again"));
+  }
 }
 
 }  // namespace chepiao::booking_mail

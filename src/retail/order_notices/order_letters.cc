@@ -309,7 +309,7 @@ std::vector<recipient> order_letters::impl::address(booking_update& update) cons
 
 // Completes the news from the store. Nothing if it is not worth a message.
 std::optional<stored_booking> order_letters::impl::booking_of(order_news& news) {
-  if (news.kind == letter_kind::refund_failed) {
+  if (news.kind == letter_kind::refund_failed || (news.is_reversal && news.payment)) {
     news.order = with.orders.order_of_payment(news.payment.value()).value_or(order_id{});
   } else if (news.payment) {
     auto const begun = payments.find(*news.payment);

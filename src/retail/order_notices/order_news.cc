@@ -78,7 +78,8 @@ class reader_of_news {
                      .credit = e.voucher,
                      .reclaimed = e.reclaimed,
                      .is_partial = e.is_partial,
-                     .returned_code = e.returned_code});
+                     .returned_code = e.returned_code,
+                     .is_reversal = is_reversal_});
   }
   // It follows the refund or change of its booking.
   void operator()(discount_returned const& e) {
@@ -112,15 +113,18 @@ class reader_of_news {
                      .amount = e.amount,
                      .fee = e.fee,
                      .credit = e.voucher,
-                     .is_partial = e.cause == refund_cause::waived && e.fee > minor_units{}});
+                     .is_partial = e.cause == refund_cause::waived && e.fee > minor_units{},
+                     .is_reversal = is_reversal_});
   }
   void operator()(order_expired const& e) {
     news_.push_back({.kind = letter_kind::waitlist_ended, .order = e.order});
   }
   void operator()(order_cancelled const& e) {
-    if (e.cause == refund_cause::disruption) {
-      news_.push_back(
-          {.kind = letter_kind::waitlist_ended, .order = e.order, .is_disrupted = true});
+    if (e.cause == refund_cause::disruption || is_reversal_) {
+      news_.push_back({.kind = letter_kind::waitlist_ended,
+                       .order = e.order,
+                       .is_disrupted = !is_reversal_,
+                       .is_reversal = is_reversal_});
     }
   }
   void operator()(departure_restocked const& e) {
@@ -155,6 +159,14 @@ class reader_of_news {
                        .order = {},
                        .payment = e.payment,
                        .amount = e.what.amount});
+    } else if (e.what.state == reversal_state::completed) {
+      is_reversal_ = true;
+      news_.push_back({.kind = letter_kind::order_refunded,
+                       .order = {},
+                       .payment = e.payment,
+                       .tickets = {},
+                       .amount = e.what.amount,
+                       .is_reversal = true});
     }
   }
   void operator()(order_affected const& e) {
@@ -173,7 +185,8 @@ class reader_of_news {
 
  private:
   std::vector<order_news> news_;
-  bool is_silent_ = false;  // the order is imported, and its buyer is not to be told
+  bool is_silent_ = false;    // the order is imported, and its buyer is not to be told
+  bool is_reversal_ = false;  // what follows ends because a payment was reversed
   std::optional<departure_id> departure_;
   ticket_mask moved_ = ticket_mask::all();  // of a split, only the rest of the ride is news
   std::map<order_id, std::vector<former_seat>> former_seats_;

@@ -24,7 +24,7 @@ struct former_seat {
 struct order_news {
   outbound::letter_kind kind{};
   order_id order;                            // none when `payment` tells it
-  std::optional<payment_id> payment = {};    // that came too late, or whose refund failed
+  std::optional<payment_id> payment = {};    // that came too late, or has a reversal
   ticket_mask tickets = ticket_mask::all();  // that it is about
   minor_units amount{};                      // what goes back
   minor_units fee{};
@@ -43,6 +43,7 @@ struct order_news {
   bool is_kept = false;              // as in order_affected; of order_moved, its second legs are
   std::string returned_code{};       // as in tickets_refunded
   std::vector<passenger_id> left{};  // those for whom `job` goes on
+  bool is_reversal = false;          // the money went back at the provider, not by a refund of ours
 
   // Whether its order has just got its tickets, or its card.
   bool is_sale() const {

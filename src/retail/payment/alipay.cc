@@ -11,7 +11,9 @@
 #include "platform/text/json_members.h"
 #include "platform/text/utf8.h"
 #include "retail/payment/alipay_text.h"
+#include "retail/payment/bill_text.h"
 #include "retail/payment/chinese.h"
+#include "retail/payment/platform_refund.h"
 #include "retail/payment/refusals.h"
 #include "retail/payment/troubles.h"
 
@@ -79,6 +81,17 @@ std::expected<standing, trouble> standing_in(json::object const& said,
           .amount = *amount, .money = kYuan, .reference = std::string{number}, .is_test = is_test}};
 }
 
+std::expected<payout_standing, trouble> alipay_refund_standing(
+    payout const& p, std::expected<std::optional<minor_units>, trouble> found) {
+  if (!found) return std::unexpected{std::move(found).error()};
+  auto const sent = *found;
+  if (!sent) return payout_standing{};
+  if (!p.may_be_sent_as(*sent)) {
+    return number_taken("Alipay gave another amount back under this number");
+  }
+  return payout_standing{.is_done = true, .reference = name_of(p), .covered = p.amount - *sent};
+}
+
 }  // namespace
 
 struct alipay::reply {
@@ -132,18 +145,17 @@ void alipay::ask(std::string_view method, std::string const& content, told<reply
   }
   auto name = std::string{method} + "_response";
   std::ranges::replace(name, '.', '_');
-  caller_.send(
-      {.method = "POST",
-       .url = signed_url(method, content, std::move(extra)),
-       .headers = {{"Content-Type", "application/x-www-form-urlencoded;charset=utf-8"}},
-       .body = "biz_content=" + escaped(content)},
-      [this, name = std::move(name),
-       tell = std::move(tell)](std::expected<outbound::answer, outbound::no_answer> got) mutable {
-        if (!got) {
-          return tell(silence(got.error()));
-        }
-        tell(verified(*got, name));
-      });
+  caller_.send({.method = "POST",
+                .url = signed_url(method, content, std::move(extra)),
+                .headers = {{"Content-Type", "application/x-www-form-urlencoded;charset=utf-8"}},
+                .body = "biz_content=" + escaped(content)},
+               [this, name = std::move(name), tell = std::move(tell)](
+                   std::expected<outbound::answer, outbound::no_answer> got) mutable {
+                 if (!got) {
+                   return tell(silence(got.error()));
+                 }
+                 tell(verified(*got, name));
+               });
 }
 
 std::expected<alipay::reply, trouble> alipay::verified(outbound::answer const& answer,
@@ -248,11 +260,24 @@ void alipay::cancel_unopened(charge const& c, told<standing> tell) {
       });
 }
 
+// A reversal changes what is to be sent, so an earlier attempt may have sent another amount.
 void alipay::refund(payout const& p, told<payout_standing> tell) {
+  if (p.reversals.empty()) return send_refund(p, std::move(tell));
+  find_refund(p.payment, name_of(p), [this, p, tell = std::move(tell)](auto found) mutable {
+    if (!found || *found) return tell(alipay_refund_standing(p, std::move(found)));
+    if (p.to_send() == minor_units{}) {
+      return tell(payout_standing{.is_done = true, .reference = {}, .covered = p.amount});
+    }
+    if (p.is_held) return tell(payout_standing{.reference = {}, .is_held = true});
+    send_refund(p, std::move(tell));
+  });
+}
+
+void alipay::send_refund(payout const& p, told<payout_standing> tell) {
   if (!spacing_.try_start(p.payment, name_of(p))) return tell(payout_standing{});
   ask("alipay.trade.refund",
       json::serialize(json::object{{"out_trade_no", to_text(p.payment)},
-                                   {"refund_amount", to_yuan(p.amount)},
+                                   {"refund_amount", to_yuan(p.to_send())},
                                    {"out_request_no", name_of(p)}}),
       [this, p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         got && !got->is_done() ? spacing_.cancel(p.payment) : spacing_.finish(p.payment);
@@ -263,30 +288,31 @@ void alipay::refund(payout const& p, told<payout_standing> tell) {
         if (!got->is_done()) return tell(alipay_error(got->said));
         // https://opendocs.alipay.com/open/02ekfk: "N" means that this call moved nothing, as one
         // that was repeated.
-        if (string_at(got->said, "fund_change") != "Y") return find_refund(p, std::move(tell));
-        tell(payout_standing{.is_done = true, .reference = name_of(p)});
+        if (string_at(got->said, "fund_change") == "Y") {
+          return tell(alipay_refund_standing(p, p.to_send()));
+        }
+        find_refund(p.payment, name_of(p), [p, tell = std::move(tell)](auto found) mutable {
+          tell(alipay_refund_standing(p, std::move(found)));
+        });
       });
 }
 
-void alipay::find_refund(payout const& p, told<payout_standing> tell) {
+void alipay::find_refund(payment_id payment,
+                         std::string const& number,
+                         told<std::optional<minor_units>> tell) {
   ask("alipay.trade.fastpay.refund.query",
-      json::serialize(
-          json::object{{"out_trade_no", to_text(p.payment)}, {"out_request_no", name_of(p)}}),
-      [p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+      json::serialize(json::object{{"out_trade_no", to_text(payment)}, {"out_request_no", number}}),
+      [tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         if (!got->is_done()) return tell(failed_lookup(alipay_error(got->said)));
-        if (string_at(got->said, "refund_status") != "REFUND_SUCCESS") {
-          return tell(payout_standing{});
-        }
-        if (from_yuan(string_at(got->said, "refund_amount")) != p.amount) {
-          return tell(number_taken("Alipay gave another amount back under this number"));
-        }
-        tell(payout_standing{.is_done = true, .reference = name_of(p)});
+        if (string_at(got->said, "refund_status") != "REFUND_SUCCESS") return tell(std::nullopt);
+        auto const amount = from_yuan(string_at(got->said, "refund_amount"));
+        amount ? tell(amount) : tell(silence("Alipay answered with a refund without an amount"));
       });
 }
 
 // https://opendocs.alipay.com/open/270/105902
-result<std::optional<receipt>> alipay::read(incoming const& notice) {
+result<std::map<std::string, std::string>> alipay::fields_of(incoming const& notice) const {
   auto said = from_form(notice.body);
   if (!said) return refuse(refusal_code::notice_invalid);
   auto const type = std::exchange((*said)["sign_type"], "");
@@ -299,16 +325,48 @@ result<std::optional<receipt>> alipay::read(incoming const& notice) {
       !is_ours("app_id", settings_.app_id) || !is_ours("seller_id", settings_.seller_id)) {
     return refuse(refusal_code::notice_invalid);
   }
-  auto const& status = (*said)["trade_status"];
-  auto const payment = parse_payment_id((*said)["out_trade_no"]);
-  auto const amount = from_yuan((*said)["total_amount"]);
-  if ((status != "TRADE_SUCCESS" && status != "TRADE_FINISHED") || !payment || !amount) {
+  return *std::move(said);
+}
+
+// Refunds are notified to the payment's address, our own too. `refund_fee` is the sum of all so
+// far, so only the refund that closes the trade is known without a query: it took the rest.
+std::optional<reversal_report> alipay::read_reversal(incoming const& notice) {
+  auto said = fields_of(notice).value_or(std::map<std::string, std::string>{});
+  auto const payment = parse_payment_id(said["out_trade_no"]);
+  auto const sum = from_yuan(said["refund_fee"]);
+  if (!payment || !sum || *sum == minor_units{} || said["trade_status"] == "TRADE_FINISHED" ||
+      payout_number(said["out_biz_no"], *payment) != kForeign) {
+    return std::nullopt;
+  }
+  auto const is_last = sum == from_yuan(said["total_amount"]);
+  return platform_refund(*payment, said["trade_no"], said["out_biz_no"],
+                         is_last ? *sum : minor_units{});
+}
+
+void alipay::complete_reversal(reversal_report report, told<reversal_report> tell) {
+  if (report.what.amount > minor_units{}) return tell(std::move(report));
+  find_refund(report.payment.value(), report.what.reference,
+              [report, tell = std::move(tell)](auto found) mutable {
+                if (!found) return tell(std::unexpected{std::move(found).error()});
+                if (!*found) return tell(silence("Alipay has not completed a notified refund"));
+                report.what.amount = **found;
+                tell(std::move(report));
+              });
+}
+
+result<std::optional<receipt>> alipay::read(incoming const& notice) {
+  auto said = TRY(fields_of(notice));
+  auto const& status = said["trade_status"];
+  auto const payment = parse_payment_id(said["out_trade_no"]);
+  auto const amount = from_yuan(said["total_amount"]);
+  if ((status != "TRADE_SUCCESS" && status != "TRADE_FINISHED") || !payment || !amount ||
+      from_yuan(said["refund_fee"]) > minor_units{}) {
     return std::nullopt;
   }
   return receipt{.payment = *payment,
                  .seen = {.amount = *amount,
                           .money = kYuan,
-                          .reference = (*said)["trade_no"],
+                          .reference = said["trade_no"],
                           .is_test = is_in_test_mode()}};
 }
 

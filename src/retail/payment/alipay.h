@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -51,6 +52,8 @@ class alipay final : public provider {
   result<std::optional<receipt>> read(incoming const&) override;
   notice_answer answer(bool is_taken) const override;
   void bill(service_day, told<std::vector<bill_line>>) override;
+  std::optional<reversal_report> read_reversal(incoming const&) override;
+  void complete_reversal(reversal_report, told<reversal_report>) override;
 
  private:
   using fields = std::vector<std::pair<std::string, std::string>>;
@@ -61,7 +64,11 @@ class alipay final : public provider {
   void ask(std::string_view method, std::string const& content, told<reply>);
   std::expected<reply, trouble> verified(outbound::answer const&, std::string_view name) const;
   void cancel_unopened(charge const&, told<standing>);
-  void find_refund(payout const&, told<payout_standing>);
+  void send_refund(payout const&, told<payout_standing>);
+  // The amount of the refund with this number; nothing unless it has succeeded.
+  void find_refund(payment_id, std::string const& number, told<std::optional<minor_units>>);
+  // Refusal: notice_invalid.
+  result<std::map<std::string, std::string>> fields_of(incoming const&) const;
 
   alipay_settings settings_;
   shop_front front_;

@@ -8,6 +8,7 @@
 #include "retail/payment/alipay_text.h"
 #include "retail/payment/bill_text.h"
 #include "retail/payment/chinese.h"
+#include "retail/payment/platform_refund.h"
 
 namespace chepiao::payment {
 namespace {
@@ -37,12 +38,16 @@ std::optional<bill_line> line_in(std::vector<std::string_view> const& cells) {
   if (!payment || !amount || (!is_refund && cells[kType] != kPaid)) {
     return std::nullopt;
   }
-  return bill_line{.payment = *payment,
-                   .payout = is_refund ? payout_number(cells[kRefundNo], *payment) : 0,
-                   .amount = *amount,
-                   .money = kYuan,
-                   .reference = std::string{cells[kTradeNo]},
-                   .booking = booking_in_subject(cells[kGoodsName], *payment)};
+  auto out = bill_line{.payment = *payment,
+                       .payout = is_refund ? payout_number(cells[kRefundNo], *payment) : 0,
+                       .amount = *amount,
+                       .money = kYuan,
+                       .reference = std::string{cells[kTradeNo]},
+                       .booking = booking_in_subject(cells[kGoodsName], *payment)};
+  if (out.payout == kForeign) {
+    out.reversal = platform_refund(*payment, cells[kTradeNo], cells[kRefundNo], *amount);
+  }
+  return out;
 }
 
 std::optional<std::string> unpacked(zip_t* archive, zip_uint64_t index, zip_uint64_t left) {

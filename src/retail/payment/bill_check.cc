@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/await_result.h"
 #include "retail/payment/bill_days.h"
 #include "retail/payment/compare.h"
 #include "retail/payment/payment_counter.h"
@@ -25,10 +26,20 @@ constexpr auto kShown = std::size_t{10};
 // We may hear of money a day after it was moved, and an hour.
 constexpr auto kEarlierBills = 2;
 
-bill fetch(payment::provider& from, service_day day) {
+// A refund on the provider's platform stays in it, as a difference, only if it cannot be recorded.
+bill fetch(bill_check const& with, payment::brand by, service_day day) {
   auto told = std::promise<bill>{};
-  from.bill(day, [&](bill lines) { told.set_value(std::move(lines)); });
-  return told.get_future().get();
+  with.providers[std::to_underlying(by)]->bill(
+      day, [&](bill lines) { told.set_value(std::move(lines)); });
+  auto out = told.get_future().get();
+  if (out && with.till != nullptr) {
+    std::erase_if(*out, [&](bill_line const& line) {
+      return line.reversal && await_result<void>([&](auto done) {
+               with.till->report(by, *line.reversal, std::move(done));
+             });
+    });
+  }
+  return out;
 }
 
 std::vector<bill_line> lines_of(std::vector<provider_move> const& moves) {
@@ -74,9 +85,8 @@ verdict told(std::size_t lines, std::vector<difference> const& all) {
 // What the provider moved that day we know by now; what we learned of that day stands on its bill,
 // or on one of the days before.
 verdict compare(bill_check const& with, payment::brand by, service_day day) {
-  auto& from = *with.providers[std::to_underlying(by)];
   auto const start = payment::bill_day_start(by, day);
-  auto theirs = fetch(from, day);
+  auto theirs = fetch(with, by, day);
   if (!theirs) {
     return {.is_good = false, .text = "no bill: " + theirs.error().said};
   }
@@ -84,7 +94,7 @@ verdict compare(bill_check const& with, payment::brand by, service_day day) {
   auto out = differences(our_lines(with, by, start, with.time.now()), *theirs);
   std::erase_if(out, [](difference const& d) { return d.is == difference::kind::only_here; });
   for (auto back = 1; back <= kEarlierBills; ++back) {
-    auto earlier = fetch(from, day + -back);
+    auto earlier = fetch(with, by, day + -back);
     if (!earlier) {
       return {.is_good = false, .text = "no bill: " + earlier.error().said};
     }
@@ -111,7 +121,7 @@ std::string bill_check::run() const {
     auto const by = static_cast<payment::brand>(i);
     auto const day = payment::bill_day_of(by, time.now()) + -1;
     auto const found = compare(*this, by, day);
-    auto const reversals = payment::check_reversals(*providers[i], api::method_of(by), books,
+    auto const reversals = payment::check_reversals(*providers[i], by, books, top_ups,
                                                     payment::bill_day_start(by, day));
     is_good = is_good && found.is_good && reversals.agrees;
     text += fmt::format("{}{} {}: {}{}", text.empty() ? "" : "; ", name_of(by), to_text(day),

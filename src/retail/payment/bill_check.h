@@ -15,6 +15,7 @@ struct bill_check {
   order_store& books;
   clock const& time;
   payment::top_up_book* top_ups = nullptr;
+  payment::till* till = nullptr;  // records the refunds in a bill that we did not ask for
 
   // Yesterday's bill of each provider against our books: "alipay 2026-12-17: 812 lines, all agree".
   // Disputes, external refunds and failed refunds follow. Waits for the providers. Throws

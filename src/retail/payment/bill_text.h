@@ -41,10 +41,11 @@ inline std::vector<std::string_view> cells_of(std::string_view line, std::string
   }
 }
 
-// The number in "<payment>-<number>"; the highest one for what we never asked for, so that nobody
-// takes it for money that came in.
+// Stands for a refund that we never asked for, so that nobody takes it for money that came in.
+inline constexpr auto kForeign = ~std::uint32_t{0};
+
+// The number in "<payment>-<number>", or kForeign.
 inline std::uint32_t payout_number(std::string_view name, payment_id payment) {
-  constexpr auto kForeign = ~std::uint32_t{0};
   auto const start = to_text(payment) + "-";
   auto number = std::uint32_t{0};
   if (!name.starts_with(start)) {

@@ -444,7 +444,7 @@ void cashier::publish_unpaid_refunds() {
   auto unpaid = std::map<order_id, unpaid_refunds>{};
   auto const add = [&](key k, minor_units unpaid_refunds::* sum) {
     if (auto const* const due = std::get_if<due_payout>(&tasks_.at(k).what)) {
-      unpaid[due->order].*sum += due->what.amount - std::min(due->what.credit, due->what.amount);
+      unpaid[due->order].*sum += due->what.to_send();
     }
   };
   for (auto const& [since, k] : worried_) {

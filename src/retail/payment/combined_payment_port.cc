@@ -45,7 +45,7 @@ void combined_payment_port::settle(payment_id id,
 }
 
 void combined_payment_port::report(brand by, reversal_report const& what, done next) {
-  orders_.report(by, what, std::move(next));
+  orders_.report(by, what, or_reverse_top_up(top_ups_, by, what, std::move(next)));
 }
 
 }  // namespace chepiao::payment

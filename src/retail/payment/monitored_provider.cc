@@ -48,6 +48,9 @@ class monitored_provider final : public provider {
   std::optional<reversal_report> read_reversal(incoming const& notice) override {
     return inner_->read_reversal(notice);
   }
+  void complete_reversal(reversal_report report, told<reversal_report> done) override {
+    inner_->complete_reversal(std::move(report), recording("refund query", std::move(done)));
+  }
   result<std::optional<receipt>> read(incoming const& notice) override {
     auto out = inner_->read(notice);
     if (!out) {

@@ -33,6 +33,7 @@ class payment_office {
   payment::providers providers() const { return current_.get(); }
   // Whether a payment is open or a refund is due with that provider. Blocks.
   result<bool> has_unfinished(payment::brand);
+  payment::till& till() { return till_; }  // of orders and top-ups
   payment::cashier& cashier() { return cashier_; }
   // While the pipeline still answers, and before what calls answer to ends. What is under way is
   // taken up after the next start.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <expected>
 #include <functional>
@@ -106,14 +107,19 @@ struct payout {
   std::uint32_t number = 0;  // from 1
   minor_units amount{};
   currency money;
-  minor_units paid{};     // all of the payment
-  std::string reference;  // of the payment, as it was seen
-  // The rest matters only to providers that report reversals.
+  minor_units paid{};                 // all of the payment
+  std::string reference;              // of the payment, as it was seen
   std::vector<reversal> reversals{};  // of the payment, as far as they are recorded
   minor_units credit{};               // what the buyer has from them: not to be sent again
   bool is_held = false;               // a dispute or an earlier refund must end first
   bool is_staff_retry = false;        // staff want a new refund although one has failed
   std::uint32_t refusals = 0;         // of this payout, since the server started
+
+  minor_units to_send() const { return amount - std::min(credit, amount); }
+  // Whether a refund of this much under its number can be the one that was made for it.
+  bool may_be_sent_as(minor_units sent) const {
+    return sent == amount || (sent < amount && (credit > minor_units{} || !reversals.empty()));
+  }
 };
 // "<payment>-<number>", how providers know it.
 std::string name_of(payout const&);
@@ -125,6 +131,7 @@ struct reversal_report {
   currency money;
   reversal what;
   instant created_at{};
+  friend bool operator==(reversal_report const&, reversal_report const&) = default;
 };
 
 struct payout_standing {
@@ -184,6 +191,7 @@ struct bill_line {
   currency money;
   std::string reference;
   std::string booking = {};  // its reference, from the payment's subject; empty: a top-up, or none
+  std::optional<reversal_report> reversal{};  // of a refund that we did not ask for
   friend bool operator==(bill_line const&, bill_line const&) = default;
 };
 
@@ -228,6 +236,10 @@ class provider {
 
   // The reversal that a genuine notice reports, if any.
   virtual std::optional<reversal_report> read_reversal(incoming const&) { return std::nullopt; }
+  // Asks for what the notice has left out of it.
+  virtual void complete_reversal(reversal_report report, told<reversal_report> tell) {
+    tell(std::move(report));
+  }
   // The current state of the failed and external refunds created since then, and of all recent
   // disputes. May include those of payments that are not ours.
   virtual void list_reversals(instant /*since*/, told<std::vector<reversal_report>> tell) {

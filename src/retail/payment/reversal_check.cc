@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/await_result.h"
+#include "retail/payment/payment_counter.h"
 #include "retail/payment/reversal_names.h"
 
 namespace chepiao::payment {
@@ -52,10 +54,8 @@ void append_section(std::string& out, std::string_view title, std::vector<std::s
 
 }  // namespace
 
-reversal_summary check_reversals(provider& from,
-                                 payment_method method,
-                                 order_store& store,
-                                 instant since) {
+reversal_summary check_reversals(
+    provider& from, brand by, order_store& store, top_up_book* top_ups, instant since) {
   auto const listed = fetch_reversals(from, since - kRefundsCanFailFor);
   if (!listed) {
     return {.agrees = false, .text = "; no list of reversals: " + listed.error().said};
@@ -68,7 +68,7 @@ reversal_summary check_reversals(provider& from,
   }
   auto recorded = std::vector<std::string>{};
   auto missing = std::vector<std::string>{};
-  visit_stored(store, method, [&](stored_reversal const& ours) {
+  visit_stored(store, api::method_of(by), [&](stored_reversal const& ours) {
     if (ours.what.as_of >= since) {
       recorded.push_back(describe_reversal(ours.payment, ours.money, ours.what));
     }
@@ -80,6 +80,10 @@ reversal_summary check_reversals(provider& from,
   // A reversal of a payment that the engine has forgotten is never recorded, and must not fail the
   // job for a year. A refund's failure has no date of its own, so it is always reported.
   for (auto const& [reference, theirs] : unmatched) {
+    auto const book = [&, report = theirs](auto done) {
+      top_ups->reverse(by, *report, std::move(done));
+    };
+    if (top_ups != nullptr && await_result<void>(book)) continue;
     if (theirs->created_at >= since || theirs->what.kind == reversal_kind::failed_refund) {
       missing.push_back(describe_reversal(*theirs->payment, theirs->money, theirs->what));
     }

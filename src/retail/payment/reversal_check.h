@@ -4,6 +4,7 @@
 
 #include "platform/base/instant.h"
 #include "retail/payment/provider.h"
+#include "retail/payment/top_up_book.h"
 #include "sales/read_model/order_store.h"
 
 namespace chepiao::payment {
@@ -14,7 +15,8 @@ struct reversal_summary {
 };
 
 // The reversals' part of the daily reconciliation. Lists those that the provider has and the ledger
-// lacks, and those recorded since `since`. Waits for the provider.
-reversal_summary check_reversals(provider&, payment_method, order_store&, instant since);
+// lacks, and those recorded since `since`. Those of top-ups are booked, if they are not yet. Waits
+// for the provider.
+reversal_summary check_reversals(provider&, brand, order_store&, top_up_book*, instant since);
 
 }  // namespace chepiao::payment

@@ -28,8 +28,7 @@ std::expected<payout_standing, trouble> refund_standing(boost::json::object cons
                                                         stripe_scale scale) {
   auto const sent = stripe_money(refund, "amount", "id", scale);
   if (!sent) return silence("Stripe answered with a refund that cannot be read");
-  auto const may_be_less = p.credit > minor_units{} || !p.reversals.empty();
-  if (sent->amount > p.amount || (sent->amount < p.amount && !may_be_less)) {
+  if (!p.may_be_sent_as(sent->amount)) {
     return number_taken("Stripe refunded another amount under the number " + name_of(p));
   }
   if (string_at(refund, "status") == "pending" &&
@@ -58,8 +57,6 @@ struct stripe::refund_attempt {
   std::uint32_t keys_skipped = 0;
   minor_units refundable{};  // what Stripe would still refund of the payment
 
-  minor_units to_send() const { return what.amount - std::min(what.credit, what.amount); }
-
   // Stripe replays the response to a key for 24 hours, so each failure needs a new key.
   std::string key() const {
     auto const refused = what.refusals + keys_skipped;
@@ -73,7 +70,7 @@ struct stripe::refund_attempt {
   bool may_replace(stripe_reply const& stored) const {
     if (!stored.is_replayed && !stored.is_key_conflict()) return false;
     return (stored.is_replayed && stored.status < 500) || what.is_staff_retry ||
-           to_send() + to_send() > refundable;
+           what.to_send() + what.to_send() > refundable;
   }
 };
 
@@ -129,7 +126,7 @@ void stripe::continue_refund(refund_attempt attempt, told<payout_standing> tell)
     if (bool_at(got->body, "has_more")) {
       return tell(failed_lookup(refusal_of("more than 100 refunds of one payment")));
     }
-    if (attempt.to_send() == minor_units{}) {
+    if (p.to_send() == minor_units{}) {
       return tell(payout_standing{.is_done = true, .reference = {}, .covered = p.amount});
     }
     if (p.is_held) return tell(payout_standing{.reference = {}, .is_held = true});
@@ -144,12 +141,12 @@ void stripe::continue_refund(refund_attempt attempt, told<payout_standing> tell)
 void stripe::make_refund(refund_attempt attempt, told<payout_standing> tell) {
   auto const& p = attempt.what;
   auto const amount = attempt.scale == stripe_scale::converted
-                          ? to_stripe_amount(attempt.to_send(), p.money)
-                          : std::optional{count(attempt.to_send())};
+                          ? to_stripe_amount(p.to_send(), p.money)
+                          : std::optional{count(p.to_send())};
   if (!amount) {
     return tell(
         refusal_of(fmt::format("invalid_amount Stripe cannot refund exactly {} minor units of {}",
-                               count(attempt.to_send()), p.money.text())));
+                               count(p.to_send()), p.money.text())));
   }
   auto const form = fields{{"payment_intent", p.reference},
                            {"amount", std::to_string(*amount)},

@@ -31,4 +31,17 @@ till::done or_close_top_up(top_up_book* top_ups, payment_id id, till::done next)
   };
 }
 
+till::done or_reverse_top_up(top_up_book* top_ups,
+                             brand by,
+                             reversal_report report,
+                             till::done next) {
+  return
+      [top_ups, by, report = std::move(report), next = std::move(next)](result<void> done) mutable {
+        if (top_ups != nullptr && is_not_an_orders(done)) {
+          return top_ups->reverse(by, report, std::move(next));
+        }
+        next(std::move(done));
+      };
+}
+
 }  // namespace chepiao::payment

@@ -10,6 +10,7 @@
 #include "platform/text/hex.h"
 #include "retail/payment/bill_text.h"
 #include "retail/payment/chinese.h"
+#include "retail/payment/platform_refund.h"
 #include "retail/payment/troubles.h"
 #include "retail/payment/wechat_refunds.h"
 
@@ -41,17 +42,19 @@ std::optional<wechat_bill_line> row_in(std::vector<std::string_view> const& cell
   }
   auto const number = cells[kOutRefundNo];
   auto const payout = is_refund ? payout_number(first_wechat_refund_number(number), *payment) : 0;
-  // A refund made on the merchant platform is a difference to report, however it ends.
-  auto const is_ours = is_refund && first_wechat_refund_number(number) ==
-                                        fmt::format("{}-{}", cells[kOutTradeNo], payout);
+  auto const reversal =
+      payout == kForeign
+          ? std::optional{platform_refund(*payment, cells[kTransaction], cells[kRefundId], *amount)}
+          : std::nullopt;
   return wechat_bill_line{
       bill_line{.payment = *payment,
                 .payout = payout,
                 .amount = *amount,
                 .money = *money,
                 .reference = std::string{cells[is_refund ? kRefundId : kTransaction]},
-                .booking = booking_in_subject(cells[kDescription], *payment)},
-      is_ours && cells[kRefundStatus] != "SUCCESS" ? std::string{number} : ""};
+                .booking = booking_in_subject(cells[kDescription], *payment),
+                .reversal = reversal},
+      is_refund && cells[kRefundStatus] != "SUCCESS" ? std::string{number} : ""};
 }
 
 }  // namespace

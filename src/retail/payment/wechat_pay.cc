@@ -8,7 +8,9 @@
 
 #include "platform/text/form.h"
 #include "platform/text/json_members.h"
+#include "retail/payment/bill_text.h"
 #include "retail/payment/chinese.h"
+#include "retail/payment/platform_refund.h"
 #include "retail/payment/refusals.h"
 #include "retail/payment/troubles.h"
 #include "retail/payment/wechat_cipher.h"
@@ -179,20 +181,38 @@ void wechat_pay::refund(payout const& p, told<payout_standing> tell) {
 
 // https://pay.weixin.qq.com/doc/v3/merchant/4012791882. WeChat also sends notices that are signed
 // wrongly, to see whether we look.
-result<std::optional<receipt>> wechat_pay::read(incoming const& notice) {
+result<json::object> wechat_pay::resource_of(incoming const& notice, std::string_view event_type) {
   if (!api_.is_genuine(notice)) return refuse(refusal_code::notice_invalid);
   auto const whole = parse_object(notice.body);
   if (!whole) return refuse(refusal_code::notice_invalid);
   auto const text = open_resource(settings_.api_key, object_at(*whole, "resource"));
-  auto const order = text ? parse_object(*text) : std::nullopt;
-  if (!order || string_at(*order, "mchid") != settings_.merchant_id) {
+  auto resource = text ? parse_object(*text) : std::nullopt;
+  if (!resource || string_at(*resource, "mchid") != settings_.merchant_id) {
     return refuse(refusal_code::notice_invalid);
   }
-  if (string_at(*whole, "event_type") != "TRANSACTION.SUCCESS") return std::nullopt;
-  if (string_at(*order, "appid") != settings_.app_id) return refuse(refusal_code::notice_invalid);
-  auto const payment = parse_payment_id(string_at(*order, "out_trade_no"));
-  auto seen = money_in(*order);
-  if (string_at(*order, "trade_state") != "SUCCESS" || !payment || !seen) return std::nullopt;
+  if (string_at(*whole, "event_type") != event_type) resource->clear();
+  return *std::move(resource);
+}
+
+// Sent for refunds on the merchant platform if it has our address for them.
+std::optional<reversal_report> wechat_pay::read_reversal(incoming const& notice) {
+  auto const refund = resource_of(notice, "REFUND.SUCCESS");
+  if (!refund) return std::nullopt;
+  auto const payment = parse_payment_id(string_at(*refund, "out_trade_no"));
+  auto const amount = int64_at(object_at(*refund, "amount"), "refund");
+  auto const number = first_wechat_refund_number(string_at(*refund, "out_refund_no"));
+  if (!payment || !amount || payout_number(number, *payment) != kForeign) return std::nullopt;
+  return platform_refund(*payment, string_at(*refund, "transaction_id"),
+                         string_at(*refund, "refund_id"), minor_units{*amount});
+}
+
+result<std::optional<receipt>> wechat_pay::read(incoming const& notice) {
+  auto const order = TRY(resource_of(notice, "TRANSACTION.SUCCESS"));
+  if (order.empty()) return std::nullopt;
+  if (string_at(order, "appid") != settings_.app_id) return refuse(refusal_code::notice_invalid);
+  auto const payment = parse_payment_id(string_at(order, "out_trade_no"));
+  auto seen = money_in(order);
+  if (string_at(order, "trade_state") != "SUCCESS" || !payment || !seen) return std::nullopt;
   return receipt{.payment = *payment, .seen = *std::move(seen)};
 }
 

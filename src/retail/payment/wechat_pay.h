@@ -34,8 +34,11 @@ class wechat_pay final : public provider {
   result<std::optional<receipt>> read(incoming const&) override;
   notice_answer answer(bool is_taken) const override;
   void bill(service_day, told<std::vector<bill_line>>) override;
+  std::optional<reversal_report> read_reversal(incoming const&) override;
 
  private:
+  // Decrypted; empty for another type of event. Refusal: notice_invalid.
+  result<boost::json::object> resource_of(incoming const&, std::string_view event_type);
   boost::json::object transaction_of(charge const&) const;
   void create_jsapi(charge const&, std::string const& openid, told<std::optional<payment_sheet>>);
   void fetch_bill(std::string const& url, std::string hash, told<std::vector<bill_line>>);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <boost/json/serialize.hpp>
 
+#include "platform/text/form.h"
 #include "platform/text/json_members.h"
 #include "retail/payment/troubles.h"
 
@@ -60,6 +61,10 @@ void wechat_refunds::query(payout const& p, unsigned attempt, told<payout_standi
 
 void wechat_refunds::submit(payout const& p, unsigned attempt, told<payout_standing> done) {
   remember(p, {.attempt = attempt, .is_unused = true});
+  if (p.to_send() == minor_units{}) {
+    return done(payout_standing{.is_done = true, .reference = {}, .covered = p.amount});
+  }
+  if (p.is_held) return done(payout_standing{.reference = {}, .is_held = true});
   if (!spacing_.try_start(p.payment, wechat_refund_number(p, attempt))) {
     return done(payout_standing{});
   }
@@ -78,7 +83,7 @@ void wechat_refunds::send(payout const& p, unsigned attempt, told<payout_standin
   auto const body =
       boost::json::object{{"out_trade_no", to_text(p.payment)},
                           {"out_refund_no", wechat_refund_number(p, attempt)},
-                          {"amount", boost::json::object{{"refund", count(p.amount)},
+                          {"amount", boost::json::object{{"refund", count(p.to_send())},
                                                          {"total", count(p.paid)},
                                                          {"currency", p.money.text()}}}};
   api_.request("POST", kRefundsPath, boost::json::serialize(body),
@@ -116,15 +121,17 @@ void wechat_refunds::evaluate(payout const& p,
         "{} refund {} did not reach the buyer: resolve it on WeChat Pay's merchant platform",
         status, number)));
   }
-  if (int64_at(object_at(response.body, "amount"), "refund") != count(p.amount)) {
+  auto const sent = int64_at(object_at(response.body, "amount"), "refund");
+  if (!sent || !p.may_be_sent_as(minor_units{*sent})) {
     return done(number_taken("WeChat Pay refunded another amount under the number " + number));
   }
   done(payout_standing{.is_done = true,
-                       .reference = std::string{string_at(response.body, "refund_id")}});
+                       .reference = std::string{string_at(response.body, "refund_id")},
+                       .covered = p.amount - minor_units{*sent}});
 }
 
 void wechat_refunds::has_succeeded(std::string const& number, told<bool> done) {
-  api_.request("GET", fmt::format("{}/{}", kRefundsPath, number), "",
+  api_.request("GET", fmt::format("{}/{}", kRefundsPath, escaped(number)), "",
                [done = std::move(done)](std::expected<wechat_response, trouble> response) mutable {
                  if (!response) return done(std::unexpected{std::move(response).error()});
                  if (!response->is_success()) return done(response->error());

@@ -46,7 +46,7 @@ bool payment_row::owes() const {
 }
 
 bool payment_row::is_reversible() const {
-  return method == payment_method::stripe && state == payment_state::received;
+  return is_provider(method) && state == payment_state::received;
 }
 
 }  // namespace chepiao

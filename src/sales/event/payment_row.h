@@ -68,7 +68,7 @@ struct payment_row {
   bool is_other_tender() const { return method == payment_method::counter && !reference.empty(); }
   bool owes() const;  // a payout is not settled
   bool is_disputed() const;
-  bool is_reversible() const;                                // a card payment that was received
+  bool is_reversible() const;                                // a provider has received it
   reversal const* find_reversal(std::string_view id) const;  // null: none
   // What reversals have taken from the merchant, including open disputes.
   minor_units withdrawn() const;

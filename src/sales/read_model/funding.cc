@@ -1,6 +1,7 @@
 #include "sales/read_model/funding.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "sales/event/tender_names.h"
 #include "sales/read_model/agency_funding.h"
@@ -128,7 +129,30 @@ std::vector<funding_share> funding_left(stored_booking const& booking) {
       add_by_source(out, each);
     }
   }
+  // What a replacement has got is no longer left of the voucher that paid.
+  auto replaced = minor_units{};
+  std::erase_if(out, [&](funding_share const& each) {
+    if (!is_replacement_voucher(booking, each.source.voucher)) return false;
+    replaced = replaced - each.amount;
+    return true;
+  });
+  for (auto& each : std::views::reverse(out)) {
+    if (each.source.method != payment_method::voucher) continue;
+    auto const taken = std::min(each.amount, replaced);
+    each.amount = each.amount - taken;
+    replaced = replaced - taken;
+  }
   return out;
+}
+
+bool is_replacement_voucher(stored_booking const& booking, voucher_id voucher) {
+  auto const has_paid = [&](funding_share const& each) {
+    return each.source.voucher == voucher && each.amount >= minor_units{};
+  };
+  return voucher != voucher_id{} &&
+         std::ranges::none_of(booking.orders, [&](stored_order const& order) {
+           return std::ranges::any_of(order.funding.left, has_paid);
+         });
 }
 
 }  // namespace chepiao

@@ -31,6 +31,8 @@ minor_units sum_of_shares(std::span<funding_share const>);
 std::vector<funding_share> shares_by_source(refund_route const&);
 // What the booking's payments have not got back.
 std::vector<funding_share> funding_left(stored_booking const&);
+// Whether the voucher has paid nothing for the booking. If it has a refund, it replaces a void one.
+bool is_replacement_voucher(stored_booking const&, voucher_id);
 // The next two give nothing if the split is unknown.
 std::optional<booking_refunds> refunds_of(stored_booking const&);
 // Of the refunds made at that moment, which add up to `amount`.

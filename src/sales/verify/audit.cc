@@ -238,7 +238,9 @@ void auditor::fold(record const& r) {
   orders_.record_begins(r, found_);
   auto const fold_with_route = [&](auto const& e) {
     fold(e, r.at);
-    if constexpr (requires { e.refunded_to; }) money_.routed(e.refunded_to, false, found_);
+    if constexpr (requires { e.refunded_to; }) {
+      money_.routed(e.refunded_to, false, orders_.vouchers(), found_);
+    }
   };
   for (auto rest = std::span{r.events}; !rest.empty();) {
     std::visit(fold_with_route, rest.front());
@@ -268,7 +270,7 @@ std::span<event const> auditor::fold_after_recall(order_recalled const& past,
     compensation_.paid(*paid, past.tickets, past.gone, found_);
     orders_.refunded(
         past, {past.order, count(paid->amount()), 0, {}, paid->refunded_to, paid->voucher}, found_);
-    money_.routed(paid->refunded_to, true, found_);
+    money_.routed(paid->refunded_to, true, orders_.vouchers(), found_);
     return rest.subspan(1);
   }
   auto const refund = rest.size() == 1 ? as_refund(rest.front()) : std::nullopt;
@@ -279,7 +281,7 @@ std::span<event const> auditor::fold_after_recall(order_recalled const& past,
   compensation_.given_back({{past.order, refund->tickets}}, found_);
   recalls_.refunded(past, *refund, found_);
   orders_.refunded(past, *refund, found_);
-  money_.routed(refund->route, true, found_);
+  money_.routed(refund->route, true, orders_.vouchers(), found_);
   return {};
 }
 

@@ -207,7 +207,10 @@ void money_check::corrected(tender_corrected const& e, findings& out) {
       "tender_miscorrected", e.order);
 }
 
-void money_check::routed(refund_route const& route, bool is_recalled, findings& out) {
+void money_check::routed(refund_route const& route,
+                         bool is_recalled,
+                         voucher_check const& vouchers,
+                         findings& out) {
   for (auto const& part : route) {
     auto const name = to_text(part.payment);
     auto const has_none = part.method == payment_method::sandbox ||
@@ -215,7 +218,10 @@ void money_check::routed(refund_route const& route, bool is_recalled, findings& 
                                            part.method == payment_method::balance));
     out.demand(part.amount > minor_units{}, "refund_misrouted", name);
     if (auto* const p = has_none ? nullptr : find(part.payment, out)) {
-      out.demand(p->is == state::received && p->method == part.method && p->voucher == part.voucher,
+      auto const is_replaced = vouchers.is_void(p->voucher) && part.voucher != voucher_id{} &&
+                               !vouchers.is_void(part.voucher);
+      out.demand(p->is == state::received && p->method == part.method &&
+                     (p->voucher == part.voucher || is_replaced),
                  "refund_misrouted", name);
       p->routed += count(part.amount);
       out.demand(p->routed <= p->amount, "more_returned_than_received", name);

@@ -8,6 +8,7 @@
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
+#include "sales/verify/voucher_check.h"
 
 namespace chepiao {
 
@@ -30,8 +31,9 @@ class money_check {
   void recalled(order_recalled const&, findings&);
   // It moves no more than its counter payments have left. Without any, it is taken on trust.
   void corrected(tender_corrected const&, findings&);
-  // Each part goes to the payment that it names, which gets back at most what it brought.
-  void routed(refund_route const&, bool is_recalled, findings&);
+  // Each part goes to the payment that it names, which gets back at most what it brought. Only a
+  // void voucher's part may go to another voucher.
+  void routed(refund_route const&, bool is_recalled, voucher_check const&, findings&);
   // The books add up, and nobody is owed less than nothing.
   void closed(day_closed const&, findings&);
   void record_ends(findings&);

@@ -50,6 +50,20 @@ class stored_top_ups final : public payment::top_up_book {
     records_.close(id, std::move(done));
   }
 
+  void reverse(payment::brand by,
+               payment::reversal_report const& report,
+               payment::till::done done) override {
+    records_.reverse({.payment = report.payment,
+                      .method = std::string{name_of(by)},
+                      .payment_reference = report.payment_reference,
+                      .reference = report.what.reference,
+                      .amount = report.what.amount,
+                      .money = report.money,
+                      .is_completed = report.what.state == reversal_state::completed,
+                      .is_cancelled = report.what.state == reversal_state::cancelled},
+                     std::move(done));
+  }
+
  private:
   agency_cloud const& service_;
   bureau::top_up_records& records_;

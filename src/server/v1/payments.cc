@@ -8,6 +8,7 @@
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/payment_minimum.h"
 #include "retail/payment/pipeline_till.h"
+#include "retail/payment/refusals.h"
 #include "sales/command/product_refusals.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -278,6 +279,22 @@ pipeline::on_done or_with_archived(request_context const& c,
   };
 }
 
+// The account may take payments for others too. If the payment is ours and merely not recorded yet,
+// polling or the bill finds the reversal.
+void record_notified_reversal(request_context const& c,
+                              payment::brand by,
+                              payment::reversal_report const& report,
+                              pipeline::on_done answer) {
+  auto accept_foreign = [answer = std::move(answer)](result<void> done) mutable {
+    auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
+    answer(is_foreign ? result<void>{} : std::move(done));
+  };
+  auto const command = reversal_command(by, report);
+  auto or_top_up =
+      payment::or_reverse_top_up(c.payments.top_ups(), by, report, std::move(accept_foreign));
+  c.sales.submit_operation(command, or_with_archived(c, command, std::move(or_top_up)));
+}
+
 void take_payment_notice(request_context const& c, reply_to reply) {
   auto const by = payment::brand_named(c.path());
   auto const provider = by ? c.payments.find(*by) : nullptr;
@@ -304,15 +321,11 @@ void take_payment_notice(request_context const& c, reply_to reply) {
     if (!report) {  // genuine, and of something else
       return answer({});
     }
-    // The account may take payments for others too. If the payment is ours and merely not recorded
-    // yet, polling finds the reversal.
-    auto const command = reversal_command(*by, *report);
-    auto accept_foreign = [answer = std::move(answer)](result<void> done) mutable {
-      auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
-      answer(is_foreign ? result<void>{} : std::move(done));
-    };
-    return c.sales.submit_operation(command,
-                                    or_with_archived(c, command, std::move(accept_foreign)));
+    return provider->complete_reversal(
+        *report, [&c, by = *by, answer = std::move(answer)](auto complete) mutable {
+          if (!complete) return answer(refuse(refusal_code::payment_provider_failed));
+          record_notified_reversal(c, by, *complete, std::move(answer));
+        });
   }
   auto const& seen = (*said)->seen;
   auto const command = take_payment{.payment = (*said)->payment,

@@ -16,6 +16,7 @@
 #include "platform/base/await_result.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/command/product_refusals.h"
+#include "sales/read_model/funding.h"
 #include "server/common/caller.h"
 #include "server/common/voucher_code.h"
 #include "server/contract/money.h"
@@ -36,9 +37,7 @@ bool has_staff_role(request_context const& c, account_id account) {
 // Of another buyer's gift card or credit, which is only theirs.
 bool may_have_seen_code(request_context const& c, register_entry const& entry, account_id staff) {
   auto const order = entry.order ? c.orders.find(*entry.order) : std::nullopt;
-  if (!order || order->account == staff) return false;
-  return has_staff_command(c.records, order->order, staff) ||
-         c.accounts.access().may(staff, permission_of("voidVoucher"));
+  return order && order->account != staff && has_staff_command(c.records, order->order, staff);
 }
 
 async_result<order_response> redeem_own_voucher(request_context const& c,
@@ -87,11 +86,15 @@ async_result<contract::Voucher> refunded_voucher(request_context const& c, std::
   if (index >= refunds.shares.size() || refunds.shares[index].source.voucher == voucher_id{}) {
     return refuse(refusal_code::unknown_voucher);
   }
+  auto const& share = refunds.shares[index];
+  if (auto const stored = c.orders.find_booking(id);
+      stored && is_replacement_voucher(*stored, share.source.voucher)) {
+    return find_voucher(c, share.source.voucher);
+  }
   if (!c.reporting.catch_up()) return refuse(c.reporting.reason_for_lag());
   for (auto const& order : booking.orders) {
     if (staff_took_voucher(c, order.order)) return refuse(refusal_code::unknown_voucher);
   }
-  auto const& share = refunds.shares[index];
   auto const ask = [&](auto done) { c.sales.find_balance(share.source.voucher, std::move(done)); };
   return async_result<minor_units>::from(ask).then(
       [&c, share](minor_units balance) -> result<contract::Voucher> {

@@ -215,7 +215,7 @@ void payments_module::stop() {
 std::function<std::string()> payments_module::bill_checker(order_store& orders) {
   return [this, &orders] {
     auto const providers = office_->providers();
-    return bill_check{providers, orders, env_.time, top_ups_.get()}.run();
+    return bill_check{providers, orders, env_.time, top_ups_.get(), &office_->till()}.run();
   };
 }
 

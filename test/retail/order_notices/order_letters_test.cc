@@ -720,6 +720,35 @@ TEST_F(letters_about_orders, say_that_a_refund_came_back) {
   EXPECT_FALSE(email_says(all[0], "Your refund is"));
 }
 
+TEST_F(letters_about_orders, say_whether_a_reversal_has_ended_the_ticket) {
+  buy(1, kAlice);
+  auto const price = test::ticket_from_to(0, 0, 1).price;
+  auto const begun = payment_begun{.payment = {.high = 1, .low = 2},
+                                   .order = order_number(1),
+                                   .account = kAlice,
+                                   .method = payment_method::stripe,
+                                   .money = {},
+                                   .amount = price};
+  told_of({begun, order_ticketed{order_number(1)}});
+  auto const reversed = reversal_recorded{.payment = begun.payment,
+                                          .what = {.kind = reversal_kind::external_refund,
+                                                   .state = reversal_state::completed,
+                                                   .reference = "re_1",
+                                                   .amount = minor_units{100}}};
+  auto const kept = told_of({reversed});
+  ASSERT_EQ(kept.size(), 1U);
+  EXPECT_TRUE(email_says(kept[0], "has returned ¥1.00 of your payment"));
+  EXPECT_TRUE(email_says(kept[0], "stay valid"));
+  auto const ended = told_of({reversed, tickets_refunded{.order = order_number(1),
+                                                         .tickets = {0},
+                                                         .amount = price,
+                                                         .cause = refund_cause::waived}});
+  ASSERT_EQ(ended.size(), 1U);
+  EXPECT_TRUE(email_says(ended[0], "unused tickets are therefore cancelled"));
+  EXPECT_FALSE(email_says(ended[0], "stay valid"));
+  EXPECT_FALSE(email_says(ended[0], "Your refund is"));
+}
+
 TEST_F(letters_about_orders, name_the_cancellation_that_a_payment_came_after) {
   buy(1, kAlice);
   auto const begun = payment_begun{.payment = {.high = 1, .low = 2},

@@ -41,21 +41,21 @@ class credit_rule : public test::product_test {
   }
 };
 
-TEST_F(credit_rule, refuses_a_charged_back_ticket_even_after_a_change) {
+TEST_F(credit_rule, refuses_a_partly_charged_back_ticket_even_after_a_change) {
   buy_by_card();
-  reverse(reversal_kind::dispute, reversal_state::completed, 4'000);
+  reverse(reversal_kind::dispute, reversal_state::completed, 2'000);
   EXPECT_EQ(refund_as_credit(1), "credit_not_available");
   ASSERT_EQ(ask(change(1, 2, leg(1, 0, 2))), "ok");
   restart();
   EXPECT_EQ(refund_as_credit(2), "credit_not_available");
 }
 
-TEST_F(credit_rule, refuses_a_pass_that_was_refunded_at_the_provider) {
+TEST_F(credit_rule, refuses_a_pass_that_was_partly_refunded_at_the_provider) {
   buy_by_card(order_card{.order = id(1),
                          .account = kBuyer,
                          .product = "two",
                          .holder = passenger_ref{.passenger = passenger_id{8}}});
-  reverse(reversal_kind::external_refund, reversal_state::completed, 1'500);
+  reverse(reversal_kind::external_refund, reversal_state::completed, 700);
   EXPECT_EQ(refund_as_credit(1), "credit_not_available");
 }
 

@@ -125,22 +125,94 @@ TEST_F(half_by_voucher, nor_does_a_change_of_the_other_ticket) {
   EXPECT_EQ(std::pair(due_back(), spendable(kGoodwill)), std::pair(2'000L, 2'000L));
 }
 
-TEST_F(half_by_voucher, a_void_voucher_stays_void_when_money_comes_back) {
+TEST_F(half_by_voucher, the_share_of_a_void_voucher_goes_to_a_new_one) {
   ASSERT_EQ(ask(void_voucher{kGoodwill, kStaff}), "ok") << "although it is spent";
   EXPECT_EQ(ask(void_voucher{kGoodwill, kStaff}), "unknown_voucher");
   EXPECT_EQ(
       ask(refund_tickets{.order = id(1), .account = kBuyer, .tickets = {}, .as_credit = true}),
       "credit_not_available");
-  EXPECT_EQ(sales.machine.quote(refund_tickets{id(1), kBuyer, {}}, sales.clock.now())
-                .value()
-                .unusable_vouchers,
-            std::vector{kGoodwill});
-  EXPECT_EQ(refund(1), 4'000);
+  ASSERT_EQ(refund(1, {1}), 2'000);
+  auto const replacement = refund_first_ticket(1).at(0).voucher;
   restart();
+  EXPECT_EQ(count(sales.machine.find_voucher(kGoodwill).balance), 0);
   ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)})), "ok");
   EXPECT_EQ(redeem(2, kGoodwill), "unknown_voucher");
-  EXPECT_EQ(count(sales.machine.find_voucher(kGoodwill).balance), 2'000);
-  EXPECT_EQ(ask(void_voucher{kGoodwill, kStaff}), "ok") << "writes it off";
+  EXPECT_EQ(redeem(2, replacement), "ok");
+  EXPECT_EQ(order(2).status, order_status::ticketed);
+  wait(24h);  // the books close
+}
+
+TEST_F(half_by_voucher, a_chargeback_of_half_the_price_ends_no_ticket) {
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 2'000);
+  EXPECT_EQ(order(1).status, order_status::ticketed);
+}
+
+TEST_F(payment_sources, a_chargeback_ends_the_tickets_once_and_sends_nothing) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)}, 2)), "ok");
+  pay_by_card(1);
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 4'000);
+  restart();
+  auto const records = sales.history.size();
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 4'000);
+  EXPECT_EQ(sales.history.size(), records);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(sales.machine.count().live_tickets, 0U);
+  EXPECT_EQ(due_back(), 0);
+  reverse(1, reversal_kind::dispute, reversal_state::cancelled, 4'000);
+  EXPECT_EQ(due_back(), 4'000) << "the bank has changed its mind, and the tickets are gone";
+  wait(24h);  // the books close
+}
+
+TEST_F(payment_sources, a_reversal_of_most_of_the_price_ends_the_ticket_and_refunds_the_rest) {
+  issue(100);
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  ASSERT_EQ(redeem(1, kGoodwill), "ok");
+  pay_by_card(1);
+  reverse(1, reversal_kind::external_refund, reversal_state::completed, 1'500);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(std::pair(due_back(), spendable(kGoodwill)), std::pair(400L, 100L));
+  wait(24h);  // the books close
+}
+
+TEST_F(payment_sources, a_refund_at_the_provider_pays_a_due_refund_before_it_ends_a_ticket) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)}, 2)), "ok");
+  pay_by_card(1);
+  ASSERT_EQ(refund(1, {0}), 2'000);
+  reverse(1, reversal_kind::external_refund, reversal_state::completed, 2'000);
+  EXPECT_EQ(order(1).status, order_status::ticketed);
+}
+
+TEST_F(payment_sources, a_refund_of_the_way_out_keeps_the_way_back) {
+  auto back = leg(2, 0, 1);
+  back.departure.day = back.departure.day + 9;
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2), back})), "ok");
+  pay_by_card(1);
+  wait(std::chrono::days{4});
+  reverse(1, reversal_kind::external_refund, reversal_state::completed,
+          count(order(1).tickets[0].price));
+  EXPECT_TRUE(order(1).refunded.empty());
+}
+
+TEST_F(payment_sources, a_chargeback_reaches_changed_tickets_and_a_change_that_awaits_payment) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 1)})), "ok");
+  pay_by_card(1);
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 1))), "ok");
+  ASSERT_EQ(ask(change(2, 3, leg(0, 0, 2))), "ok");
+  ASSERT_EQ(order(3).status, order_status::reserved);
+  reverse(1, reversal_kind::dispute, reversal_state::completed, count(order(1).total));
+  EXPECT_EQ(order(3).status, order_status::cancelled);
+  EXPECT_EQ(sales.machine.count().live_tickets, 0U);
+  EXPECT_EQ(due_back(), 0);
+}
+
+TEST_F(payment_sources, a_chargeback_ends_a_pass_with_its_rides) {
+  order_pass(1);
+  pay_by_card(1);
+  buy(ride_on(1, 2));
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 1'500);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(order(2).status, order_status::refunded);
+  EXPECT_EQ(due_back(), 0);
   wait(24h);  // the books close
 }
 
@@ -177,7 +249,7 @@ TEST_F(payment_sources, a_refund_at_the_provider_blocks_as_much_of_a_gift_card) 
   EXPECT_EQ(count(order(2).due), 500);
 }
 
-TEST_F(payment_sources, a_spent_gift_card_is_blocked_when_its_money_comes_back) {
+TEST_F(payment_sources, a_chargeback_of_a_spent_gift_card_ends_the_tickets_that_it_bought) {
   auto const gift = buy_gift_card(1);
   ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)}, 2)), "ok");
   ASSERT_EQ(redeem(2, gift), "ok");
@@ -187,7 +259,7 @@ TEST_F(payment_sources, a_spent_gift_card_is_blocked_when_its_money_comes_back) 
       "credit_not_available")
       << "a chargeback would not reach it";
   reverse(1, reversal_kind::dispute, reversal_state::completed, 2'500);
-  EXPECT_EQ(refund(2), 4'000);
+  EXPECT_EQ(order(2).status, order_status::refunded);
   EXPECT_EQ(spendable(gift), 0);
 }
 

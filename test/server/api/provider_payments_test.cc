@@ -5,6 +5,7 @@
 
 #include "platform/base/await_result.h"
 #include "platform/db/sql.h"
+#include "retail/payment/bill_check.h"
 #include "retail/payment/pipeline_till.h"
 #include "server/jobs/guest_retention.h"
 #include "test/retail/payment/pay_world.h"
@@ -380,12 +381,8 @@ TEST(reversed_payment, is_neither_offered_nor_given_as_credit) {
     auto s = card_sale{};
     auto const booking = [&] { return s.client.get("/api/v1/bookings/" + s.order, as(s.wei)); };
     EXPECT_FALSE(booking().body.contains("no_credit"));
-    if (is_dispute) {
-      s.report(s.town.card.open_dispute(s.payment));
-      s.report(s.town.card.close_dispute(s.payment, false));
-    } else {
-      s.report(s.town.card.refund_in_dashboard(s.payment, minor_units{2'000}));
-    }
+    s.report(is_dispute ? s.town.card.open_dispute(s.payment)
+                        : s.town.card.refund_in_dashboard(s.payment, minor_units{1'000}));
     auto const credit = std::string{R"({"as_credit":true})"};
     EXPECT_EQ(text_at(booking(), "/money/no_credit"), "true");
     EXPECT_EQ(text_at(s.refund(credit), "/code"), "credit_not_available");
@@ -394,6 +391,90 @@ TEST(reversed_payment, is_neither_offered_nor_given_as_credit) {
     EXPECT_EQ(text_at(at_counter, "/code"), "credit_not_available");
     EXPECT_EQ(s.refund().status, 200);
   }
+}
+
+TEST(reversed_payment, ends_its_ticket_once_the_dispute_is_lost_and_owes_nothing) {
+  auto s = card_sale{};
+  auto const status = [&] {
+    return text_at(s.client.get("/api/v1/orders/" + s.order, as(s.wei)), "/status");
+  };
+  s.report(s.town.card.open_dispute(s.payment));
+  EXPECT_EQ(status(), "TICKETED");
+  s.report(s.town.card.close_dispute(s.payment, false));
+  s.report(true);
+  EXPECT_EQ(status(), "REFUNDED");
+  EXPECT_EQ(text_at(s.client.get("/api/v1/admin/payouts", as(s.staff)), "/payouts"), "[]");
+}
+
+// A ticket of 20.00 that was paid with Alipay or WeChat Pay.
+class platform_refund : public testing::TestWithParam<brand>, protected paying_shop {
+ protected:
+  platform_refund() {
+    auto const begun = begin(order, std::string{name_of(GetParam())});
+    payment = text_at(begun, "/payment_id");
+    auto const code = text_at(begun, "/way/text");
+    GetParam() == brand::alipay ? town.ali.scan(code) : town.wechat.scan(code);
+    EXPECT_TRUE(town.provider_of(GetParam()).pay(payment));
+    EXPECT_EQ(tell(notice_of(GetParam(), payment)).status, 200);
+  }
+  outbound::call refund_there(std::int64_t amount) {
+    return GetParam() == brand::alipay
+               ? town.ali.refund_on_platform(payment, minor_units{amount})
+               : town.wechat.refund_on_platform(payment, minor_units{amount});
+  }
+  std::string status() {
+    return text_at(client.get("/api/v1/orders/" + order, as(wei)), "/status");
+  }
+  http_response refund(std::string const& body) {
+    return client.post("/api/v1/orders/" + order + "/refunds", body, as(wei, "r"));
+  }
+  std::int64_t kept() { return count(town.provider_of(GetParam()).kept(payment)); }
+  // Throws if a bill differs.
+  void check_bills() {
+    advance(std::chrono::hours{24});
+    wei = world.sign_in("wei");
+    std::ignore = client.get("/api/v1/orders", as(wei));  // the store has caught up
+    auto only = payment::providers{};
+    only.at(std::to_underlying(GetParam())) = town.all.at(std::to_underlying(GetParam()));
+    std::ignore =
+        app::bill_check{only, *world.backend().read_model.orders, town.time, nullptr, &town.till}
+            .run();
+  }
+
+  std::string order = hold();
+  std::string payment;
+};
+INSTANTIATE_TEST_SUITE_P(at, platform_refund, testing::Values(brand::alipay, brand::wechat_pay));
+
+TEST_P(platform_refund, ends_the_ticket_so_that_it_is_not_given_again_as_credit) {
+  for (auto const& notice : {refund_there(500), refund_there(1'500)}) {
+    EXPECT_EQ(tell(notice).status, 200);
+    EXPECT_EQ(tell(notice).status, 200);
+  }
+  EXPECT_EQ(status(), "REFUNDED");
+  EXPECT_GE(refund(R"({"as_credit":true})").status, 400);
+  check_bills();
+  auto const listed = client.get("/api/v1/admin/payouts", as(world.hire("staff")));
+  EXPECT_EQ(text_at(listed, "/payouts"), "[]");
+  EXPECT_EQ(text_at(listed, "/reversals/0/amount/amount"), "1500");
+  EXPECT_EQ(parsed(listed).at("reversals").as_array().size(), 2U);
+}
+
+TEST_P(platform_refund, of_a_small_part_is_deducted_from_a_later_refund) {
+  EXPECT_EQ(tell(refund_there(500)).status, 200);
+  EXPECT_EQ(status(), "TICKETED");
+  ASSERT_EQ(refund("{}").status, 200);
+  let_cashier_work();
+  EXPECT_EQ(kept(), 0);
+  EXPECT_EQ(text_at(client.get("/api/v1/admin/payouts", as(world.hire("staff"))), "/payouts"),
+            "[]");
+}
+
+TEST_P(platform_refund, is_found_in_the_bill_without_a_notice) {
+  refund_there(2'000);
+  check_bills();
+  auto const listed = client.get("/api/v1/admin/payouts", as(world.hire("staff")));
+  EXPECT_EQ(text_at(listed, "/reversals/0/amount/amount"), "2000");
 }
 
 TEST(reversed_payment, is_not_paid_by_hand_during_its_dispute) {

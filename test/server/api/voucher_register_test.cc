@@ -123,15 +123,34 @@ TEST_F(voucher_register, lets_nobody_spend_their_own_goodwill) {
   EXPECT_EQ(send("POST", order_path(others) + "/vouchers", code, clerk).status, 200);
 }
 
-TEST_F(voucher_register, lets_no_staff_spend_a_gift_card_that_they_sold_or_may_look_up) {
+TEST_F(voucher_register, shows_a_sold_code_only_to_its_seller_who_cannot_spend_it) {
   auto const gift =
       take_cash(by_clerk("counter/card-orders", {{"card", object{{"product", "gift"}}}}));
-  auto const code = at(look("counter/" + order_path(gift) + "/voucher"), "/code");
-  for (auto const& token : {clerk, staff}) {
-    auto const own = order_path(accepted(send("POST", "orders", purchase({ride("G1")}), token)));
-    EXPECT_EQ(text_at(send("POST", own + "/vouchers", {{"code", code}}, token), "/code"),
-              "own_voucher");
-  }
+  auto const read = [&](std::string const& token) {
+    return send("GET", "admin/counter/" + order_path(gift) + "/voucher", {}, token);
+  };
+  auto const code = at(accepted(read(clerk)), "/code");
+  EXPECT_EQ(read(staff).status, 403);
+  auto const own = order_path(accepted(send("POST", "orders", purchase({ride("G1")}), clerk)));
+  EXPECT_EQ(text_at(send("POST", own + "/vouchers", {{"code", code}}, clerk), "/code"),
+            "own_voucher");
+  world.advance(std::chrono::minutes{15});
+  EXPECT_EQ(read(world.sign_in("clerk")).status, 403);
+}
+
+TEST_F(voucher_register, gives_the_refund_of_a_void_voucher_to_a_new_one_that_the_buyer_sees) {
+  auto const lost = object{{"code", goodwill(1'000)}};
+  auto const order = order_path(post("orders", purchase({ride("G1")})));
+  post(order + "/vouchers", lost);
+  staff_post("voucher-voids", lost);
+  staff_post("departures/" + at(ride("G1"), "/departure_id") + "/cancel", {});
+  auto const entry = [&](value const& code) {
+    return staff_post("voucher-searches", {{"text", code}}).at("entries").at(0);
+  };
+  EXPECT_EQ(at(entry(lost.at("code")), "/balance/amount"), "0");
+  auto const replacement = entry(get(order + "/voucher?refunded_to=0").at("code"));
+  EXPECT_EQ(at(replacement, "/state"), "active");
+  EXPECT_EQ(at(replacement, "/balance/amount"), "1000");
 }
 
 TEST_F(voucher_register, names_what_an_account_holds_before_it_is_deleted) {

@@ -3107,7 +3107,7 @@ export interface paths {
         };
         /**
          * Get the voucher of a gift card or of a refund as credit, to hand it over
-         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and for staff who sold the gift card or refunded the order, or have the permission `voidVoucher`. The audit log records the access, and never the code.
+         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and only for the employee who sold the gift card or made the refund, for 15 minutes. The audit log records the access, and never the code.
          */
         get: operations["getAnyOrderVoucher"];
         put?: never;
@@ -5840,7 +5840,7 @@ export interface paths {
         put?: never;
         /**
          * Void a voucher or pass permanently
-         * @description Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again; what a refund later gives back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do.
+         * @description Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again. Refunds of those tickets go to a new voucher; what an unpaid order gives back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do.
          */
         post: operations["voidRegisterEntry"];
         delete?: never;
@@ -11140,7 +11140,9 @@ export interface components {
             clients: components["schemas"]["ApiClient"][];
         };
         Approval: {
+            /** @description What it can cost; 0 if it is `unlimited`. */
             amount: components["schemas"]["Money"];
+            amount_off?: components["schemas"]["Money"];
             approval_id: string;
             /** Format: date-time */
             decided_at: string | null;
@@ -11153,11 +11155,14 @@ export interface components {
             } | null;
             /** @enum {string} */
             kind: "goodwill" | "waiver" | "cash_transfer";
+            max_uses?: number;
             /** @description The id of the operation that was requested, such as `issueVoucher`. */
             operation: string;
             /** @description The caller requested it. */
             own: boolean;
-            /** @description The `reason` in its body. */
+            /** @description This and the next two are the requested terms of a promo code. */
+            percent_off?: number;
+            /** @description The `reason` or `remark` in its body. */
             reason: string | null;
             /** Format: date-time */
             requested_at: string;
@@ -11167,8 +11172,10 @@ export interface components {
              * @enum {string}
              */
             status: "pending" | "approved" | "done" | "failed" | "declined" | "expired";
-            /** @description The order, username or shift in its path. */
+            /** @description The order, username, shift, promo code or billing account that it is about. */
             target: string | null;
+            /** @description True for a promo code whose cost has no bound. Only somebody without a limit can approve it. */
+            unlimited?: boolean;
         };
         Approvals: {
             approvals: components["schemas"]["Approval"][];
@@ -16773,7 +16780,7 @@ export interface components {
             method: string;
             /** @description Of the method `counter`. */
             tender?: components["schemas"]["Tender"];
-            /** @description In a quote: true if that voucher is void or blocked. */
+            /** @description In a quote: true if that voucher is blocked, because its payment was reversed. */
             unusable?: boolean;
             /** @description Of the method `voucher`: the first four characters of its code. */
             voucher?: string;
@@ -28864,6 +28871,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -28921,6 +28929,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -35843,7 +35852,7 @@ export interface operations {
     getOrderVoucher: {
         parameters: {
             query?: {
-                /** @description Instead, the voucher that paid and got a refund, by its index in the booking's `money.refunded_to`. */
+                /** @description Instead, a voucher that got a refund, by its index in the booking's `money.refunded_to`. */
                 refunded_to?: number;
             };
             header?: never;

@@ -27,6 +27,8 @@ bool has_rides_ahead(
   return found;
 }
 
+}  // namespace
+
 minor_units used_part(card_row const& pass, service_day today) {
   auto const& terms = pass.terms;
   auto const days = terms.last_day - terms.first_day + 1;
@@ -36,8 +38,6 @@ minor_units used_part(card_row const& pass, service_day today) {
                             : rounded_share(terms.price, begun, days, {});
   return std::min(std::max(pass.fares_used, by_count), terms.price);
 }
-
-}  // namespace
 
 result<card_refund> plan_card_refund(
     book const& b, sale const& s, std::uint32_t slot, refund_tickets const& asked, instant now) {

@@ -22,4 +22,7 @@ struct card_refund {
 result<card_refund> plan_card_refund(
     book const&, sale const&, std::uint32_t slot, refund_tickets const&, instant now);
 
+// The part of a pass's price that its rides, or the days that have begun, have used.
+minor_units used_part(card_row const& pass, service_day today);
+
 }  // namespace chepiao

@@ -1,6 +1,9 @@
+#include <algorithm>
+#include <iterator>
 #include <tuple>
 
 #include "sales/booking/decide.h"
+#include "sales/booking/money/unpaid_purchases.h"
 #include "sales/booking/money/voucher_state.h"
 #include "sales/booking/money/with_payment.h"
 
@@ -41,10 +44,21 @@ std::optional<payment_id> reversed_payment(book const& b, record_reversal const&
   return is_meant ? std::optional{stored.payment} : std::nullopt;
 }
 
+// What the provider has not given back yet.
+minor_units left_at_provider(payment_row const& row) {
+  auto out = row.amount - row.withdrawn();
+  for (auto const& payout : row.payouts) {
+    if (payout.settled) out = out - payout.amount;
+  }
+  return out;
+}
+
 result<outcome> decide_reversal(book const& b,
+                                sale const& s,
                                 payment_id id,
                                 payment_row const& row,
-                                record_reversal const& request) {
+                                record_reversal const& request,
+                                instant now) {
   if (request.money != row.money) return refuse(refusal_code::payment_mismatch);
   if (!is_well_formed(request.what)) return refuse(refusal_code::invalid_field, "reversal");
   if (auto const* const known = row.find_reversal(request.what.reference)) {
@@ -55,6 +69,14 @@ result<outcome> decide_reversal(book const& b,
     return refuse(refusal_code::invalid_field, "reversal");
   }
   auto recorded = reversal_recorded{.payment = id, .what = request.what};
+  if (recorded.what.kind == reversal_kind::external_refund && recorded.what.as_of == instant{}) {
+    recorded.what.as_of = now;
+  }
+  // Alipay reports the refund that closes a trade with the sum of all its refunds.
+  if (row.method == payment_method::alipay) {
+    recorded.what.amount = std::min(recorded.what.amount, left_at_provider(row));
+    if (recorded.what.amount <= minor_units{}) return outcome{};
+  }
   if (request.what.kind == reversal_kind::failed_refund) {
     if (request.what.payout == 0 || request.what.payout > row.payouts.size()) {
       return refuse(refusal_code::unknown_payout);
@@ -73,17 +95,22 @@ result<outcome> decide_reversal(book const& b,
       recorded.voucher = *stored;
     }
   }
-  return outcome{.events = {std::move(recorded)}, .answer = {}};
+  auto out = outcome{.events = {recorded}, .answer = {}};
+  if (recorded.what.state == reversal_state::completed) {
+    std::ranges::move(end_unpaid_purchases(b, s, row, recorded, now),
+                      std::back_inserter(out.events));
+  }
+  return out;
 }
 
 }  // namespace
 
-result<outcome> decide(book const& b, sale const&, record_reversal const& request, instant now) {
+result<outcome> decide(book const& b, sale const& s, record_reversal const& request, instant now) {
   auto const id = reversed_payment(b, request);
   if (!id) return refuse(refusal_code::unknown_payment);
   return with_payment(
       b, *id, request.archived.get(), now, refusal_code::unknown_payment,
-      [&](payment_row const& row) { return decide_reversal(b, *id, row, request); });
+      [&](payment_row const& row) { return decide_reversal(b, s, *id, row, request, now); });
 }
 
 }  // namespace chepiao

@@ -62,7 +62,7 @@ result<refund_route> route_of_past_refund(book const& b,
     available += each.left.amount;
   }
   if (available < amount) return refuse(refusal_code::payment_not_refundable);
-  return draw_refund(sources, amount);
+  return replace_void_vouchers(b, past.booking.front(), draw_refund(sources, amount));
 }
 
 result<voucher_id> credit_of_past_order(book const& b, past_order const& past) {

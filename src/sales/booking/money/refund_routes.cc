@@ -9,35 +9,19 @@
 #include <utility>
 #include <variant>
 
+#include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/event/agency_payment.h"
 
 namespace chepiao {
 namespace {
 
-// One for each payment of these orders, oldest first.
-std::vector<refund_source> sources_of(book const& b, std::span<std::uint32_t const> slots) {
-  auto out = std::vector<refund_source>{};
-  for (auto const slot : slots) {
-    for (auto const& part : b.payments().parts_of(b.order(slot).id)) {
-      auto const known = std::ranges::find(
-          out, part.payment, [](refund_source const& each) { return each.left.payment; });
-      if (known == out.end()) {
-        out.push_back({.left = part, .paid_at = b.payments().find(part.payment)->begun_at});
-      } else {
-        known->left.amount += part.amount;
-      }
-    }
-  }
-  return out;
-}
-
 // The vouchers of a change that awaits payment go back only when that change ends.
 std::vector<refund_source> sources_of_booking(book const& b, std::uint32_t slot) {
   auto slots = booking_slots(b, slot);
   std::erase_if(slots,
                 [&](std::uint32_t each) { return b.order(each).status == order_status::reserved; });
-  return sources_of(b, slots);
+  return refund_sources(b, slots);
 }
 
 bool may_have_several_payers(std::span<refund_source const> sources) {
@@ -105,7 +89,9 @@ class refund_router {
   void on(order_reserved& e) {
     if (e.replaces) replaced_[e.order] = e.replaces->order;
   }
-  void on(order_cancelled& e) { e.refunded_to = everything_of(e.order); }
+  void on(order_cancelled& e) {
+    if (e.refunded_to.empty()) e.refunded_to = everything_of(e.order);
+  }
   void on(order_expired& e) { e.refunded_to = everything_of(e.order); }
   void on(order_granted& e) { e.refunded_to = draw(e.order, e.returned); }
   void on(tickets_changed& e) { e.refunded_to = draw(e.order, e.returned); }
@@ -114,7 +100,6 @@ class refund_router {
   void on(card_refunded& e) { unless_credit(e); }
   void on(discount_returned& e) { unless_credit(e); }
   void on(tickets_compensated& e) {
-    // That of a recalled order has its route already.
     if (e.voucher == voucher_id{} && e.refunded_to.empty()) {
       e.refunded_to = draw(e.order, e.amount());
     }
@@ -122,7 +107,7 @@ class refund_router {
 
  private:
   void unless_credit(auto& e) {
-    if (e.voucher == voucher_id{}) e.refunded_to = draw(e.order, e.amount);
+    if (e.voucher == voucher_id{} && e.refunded_to.empty()) e.refunded_to = draw(e.order, e.amount);
   }
 
   refund_route draw(order_id order, minor_units amount) {
@@ -135,20 +120,25 @@ class refund_router {
     if (is_new) found->second = sources_of_booking(book_, slot);
     auto& sources = found->second;
     if (sources.empty()) return {};
-    if (!may_have_several_payers(sources)) return draw_refund(sources, amount);
+    if (!may_have_several_payers(sources)) {
+      return replace_void_vouchers(book_, found->first, draw_refund(sources, amount));
+    }
     auto own = lineage_of(book_, slot, orders_given_up(events_));
     if (own.empty()) own = lineage_of(book_, slot, {order});
-    return draw_own_first(book_, own, sources, amount);
+    return replace_void_vouchers(book_, found->first, draw_own_first(book_, own, sources, amount));
   }
 
   // Of an order that ends without tickets: a deposit, or what vouchers have paid.
   refund_route everything_of(order_id order) const {
     auto const slot = book_.slot_of(order);
-    auto sources = sources_of(book_, std::span{&slot, 1});
+    auto sources = refund_sources(book_, std::span{&slot, 1});
     if (sources.empty()) return {};
-    return draw_refund(sources, book_.order(slot).status == order_status::paid
-                                    ? book_.waitlist().find(slot)->deposit
-                                    : book_.supplement(slot).vouchers.redeemed);
+    // A hold has bought nothing, and must not turn a stolen voucher into a new one.
+    if (book_.order(slot).status != order_status::paid) {
+      return draw_refund(sources, book_.supplement(slot).vouchers.redeemed);
+    }
+    return replace_void_vouchers(book_, booking_id(book_, slot),
+                                 draw_refund(sources, book_.waitlist().find(slot)->deposit));
   }
 
   book const& book_;
@@ -158,6 +148,22 @@ class refund_router {
 };
 
 }  // namespace
+
+std::vector<refund_source> refund_sources(book const& b, std::span<std::uint32_t const> slots) {
+  auto out = std::vector<refund_source>{};
+  for (auto const slot : slots) {
+    for (auto const& part : b.payments().parts_of(b.order(slot).id)) {
+      auto const known = std::ranges::find(
+          out, part.payment, [](refund_source const& each) { return each.left.payment; });
+      if (known == out.end()) {
+        out.push_back({.left = part, .paid_at = b.payments().find(part.payment)->begun_at});
+      } else {
+        known->left.amount += part.amount;
+      }
+    }
+  }
+  return out;
+}
 
 refund_route draw_refund(std::vector<refund_source>& sources, minor_units amount) {
   // The tenders of one counter sale share their time, and their ids count up.
@@ -180,17 +186,33 @@ refund_route draw_refund(std::vector<refund_source>& sources, minor_units amount
   return out;
 }
 
+refund_route replace_void_vouchers(book const& b, order_id booking, refund_route route) {
+  for (auto& part : route) {
+    if (part.method != payment_method::voucher) continue;
+    // Its buyer has the money that a reversal has blocked.
+    auto const& blocks = b.payments().blocks();
+    while (blocks.is_void(part.voucher) && blocks.blocked(part.voucher) == minor_units{}) {
+      part.voucher = replacement_of(part.voucher, booking);
+    }
+  }
+  return route;
+}
+
 refund_route route_of_refund(book const& b, order_id order, quote_view const& cost) {
   auto const slot = b.slot_of(order);
   auto sources = sources_of_booking(b, slot);
-  if (!may_have_several_payers(sources)) return draw_refund(sources, cost.to_return);
+  if (!may_have_several_payers(sources)) {
+    return replace_void_vouchers(b, booking_id(b, slot), draw_refund(sources, cost.to_return));
+  }
   auto given_up = std::set{cost.order};
   for (auto const& line : cost.lines) {
     for (auto const& other : line.others) {
       given_up.insert(other.order);
     }
   }
-  return draw_own_first(b, lineage_of(b, slot, given_up), sources, cost.to_return);
+  return replace_void_vouchers(
+      b, booking_id(b, slot),
+      draw_own_first(b, lineage_of(b, slot, given_up), sources, cost.to_return));
 }
 
 void quote_route(book const& b, refund_route route, quote_view& out) {

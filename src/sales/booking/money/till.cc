@@ -10,7 +10,7 @@ namespace chepiao {
 namespace {
 
 // A card payment can be disputed for 120 days from the day of travel, and at most 540 from the
-// payment. The rest is time for the report to arrive. Alipay and WeChat Pay have no chargebacks.
+// payment. The rest is time for the report to arrive. Alipay and WeChat Pay refund for a year.
 constexpr auto kDisputableFor = std::chrono::days{540} + till::kRemembered;
 
 instant forgotten_at(payment_row const& row) {
@@ -105,6 +105,17 @@ std::vector<payment_id> till::counter_payments_for(order_id order) const {
     }
   }
   std::ranges::sort(out);
+  return out;
+}
+
+std::vector<payment_id> till::payments_with(voucher_id voucher) const {
+  auto out = std::vector<payment_id>{};
+  if (!voucher_payments_.contains(voucher)) return out;
+  rows_.visit([&](std::uint32_t slot) {
+    if (voucher_that_paid(rows_[slot].row) == voucher) out.push_back(rows_.key_at(slot));
+  });
+  std::ranges::sort(out, std::greater{},
+                    [this](payment_id id) { return std::pair{find(id)->begun_at, id}; });
   return out;
 }
 
@@ -257,7 +268,8 @@ void till::apply(payout_settled const& e, instant at) {
   CHECK(e.covered >= minor_units{} && e.covered <= e.amount);
   payout.settled = true;
   payout.amount = e.amount - e.covered;
-  payout.outside_provider = e.outside_provider && row.is_reversible();
+  // Only Stripe's refunds can fail later, and archived rows of other payments lack the flag.
+  payout.outside_provider = e.outside_provider && row.method == payment_method::stripe;
   row.covered += e.covered;
   blocks_.follow(e.payment, {}, row);
   row.last_at = at;

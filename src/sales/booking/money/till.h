@@ -56,6 +56,8 @@ class till {
   refund_route parts_of(order_id) const;
   // The counter payments that were made for the order, by id, until its booking leaves memory.
   std::vector<payment_id> counter_payments_for(order_id) const;
+  // Those that the voucher has made, newest first. Reads every payment in memory.
+  std::vector<payment_id> payments_with(voucher_id) const;
   minor_units balance(account_id, currency) const;
   minor_units balance(voucher_id, currency) const;
   // Whether staff have issued it as goodwill, for as long as a payment is remembered.

@@ -14,6 +14,16 @@ voucher_id voucher_of(order_id order, bool is_test) {
   return voucher_from(byte_reader{digest}.get<std::uint64_t>(), is_test);
 }
 
+voucher_id replacement_of(voucher_id voided, order_id booking) {
+  auto text = byte_writer{};
+  text.put_text("replacement");
+  text.put(voided);
+  text.put(booking.high);
+  text.put(booking.low);
+  auto const digest = sha256_of(text.bytes());
+  return voucher_from(byte_reader{digest}.get<std::uint64_t>(), is_test_voucher(voided));
+}
+
 voucher_view view_of(book const& b, voucher_id id, currency money) {
   return {.balance = b.payments().balance(id, money),
           .blocked = b.payments().blocks().blocked(id),

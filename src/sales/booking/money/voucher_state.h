@@ -7,6 +7,8 @@ namespace chepiao {
 // The voucher of a gift card's order, or the one that takes a booking's credit.
 voucher_id voucher_of(order_id, bool is_test);
 
+// The voucher that gets the booking's refunds in place of a void one.
+voucher_id replacement_of(voucher_id voided, order_id booking);
 voucher_view view_of(book const&, voucher_id, currency);
 
 // The gift card or credit that this payment has bought; 0 if the book knows of none.

@@ -58,13 +58,9 @@ bool identify_holder(book const& b, passenger_ref& who, sales_channel channel) {
 }
 
 bool is_pass_blocked(book const& b, order_id id) {
-  auto const is_disputed = [](reversal const& each) {
-    return each.kind == reversal_kind::dispute &&
-           (each.state == reversal_state::open || each.state == reversal_state::completed);
-  };
   return std::ranges::any_of(b.payments().parts_of(id), [&](refund_part const& part) {
     auto const& paid = *b.payments().find(part.payment);
-    return std::ranges::any_of(paid.reversals, is_disputed) || paid.withdrawn() >= part.amount ||
+    return paid.is_disputed() || paid.withdrawn() >= part.amount ||
            (part.method == payment_method::voucher &&
             b.payments().blocks().blocked(part.voucher) >
                 b.payments().balance(part.voucher, paid.money));

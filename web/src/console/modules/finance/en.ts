@@ -48,7 +48,7 @@ export default {
     retry: 'Retry now',
     retried: 'Retry started',
     settle: 'Record as paid',
-    settleText: 'Record this first, and then pay the buyer {amount}. It will no longer be sent automatically.',
+    settleText: 'Record this first, and then pay the buyer {amount}. It will no longer be sent automatically. Do not record a refund that you made at the provider: it is deducted by itself.',
     reference: 'Receipt or transfer number',
     settled: 'Refund recorded',
     empty: 'No refunds are due',

@@ -46,7 +46,7 @@ export default {
     retry: '立即重试',
     retried: '已安排重试',
     settle: '登记人工退款',
-    settleText: '请先登记，再向购票人支付 {amount}。登记后不再自动退款。',
+    settleText: '请先登记，再向购票人支付 {amount}。登记后不再自动退款。在支付机构后台发起的退款会自动扣除，请勿在此登记。',
     reference: '收据或转账单号',
     settled: '已登记退款',
     empty: '没有待退款项',
