@@ -232,7 +232,7 @@ chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log serve
 chepiao_library(server/endpoint
   PUBLIC server/middleware
   PRIVATE back_office/order_index back_office/order_notes
-  EXTERNAL Boost::json)
+  EXTERNAL Boost::json Boost::url)
 chepiao_library(server/health
   PUBLIC notify/outbox
   PRIVATE platform/crypto platform/text
@@ -251,7 +251,8 @@ chepiao_library(server/console
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/endpoint
-  PRIVATE agency/nlu agency/reports agency/service back_office/shop server/v1
+  PRIVATE agency/nlu agency/reports agency/service back_office/counter back_office/shop
+    server/console server/v1
   EXTERNAL Boost::json)
 chepiao_library(server/resellers
   PUBLIC server/endpoint

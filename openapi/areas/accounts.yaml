@@ -38,7 +38,7 @@ operations:
   sendSmsCode:
     route: POST /api/v1/sms-codes
     summary: Text a code to a phone
-    description: Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries, and replaces earlier ones. An account
+    description: Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries. Using one ends the others. An account
       with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`),
       by country (`phone_not_reachable`) and by day (`sms_unavailable`).
     access: public
@@ -53,7 +53,7 @@ operations:
   signInByPhone:
     route: POST /api/v1/phone-sign-ins
     summary: Sign in with a texted code
-    description: A number's first sign-in creates its account. Staff cannot sign in this way.
+    description: A number's first sign-in creates its account; see `new_account`. Staff cannot sign in this way.
     access: public
     priority: hold
     rateLimit: sign_in
@@ -61,11 +61,11 @@ operations:
     body: PhoneSignIn
     responses:
       201: {description: A renewable session., schema: ProviderSession}
-    errors: [BadRequest, WrongCredentials, ChallengeRequired, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, WrongCredentials, ChallengeRequired, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   changeSignInPhone:
     route: PUT /api/v1/me/sign-in-phone
-    summary: Change the number that I sign in with
+    summary: Link or change the number that I sign in with
     access: person
     permission: {zh: 更换登录手机号, en: Change own sign-in number, roles: [customer]}
     body: SignInPhoneChange
@@ -330,6 +330,7 @@ operations:
     route: POST /api/v1/me/email
     summary: Send a verification email to my current or a new address
     description: Without a body, verifies the current address. A new address needs the password, and takes effect once it is verified.
+      Without a mail server it is refused as `email_unavailable`.
     access: person
     permission: {zh: 验证或更换邮箱, en: Confirm or change own email address, roles: [customer]}
     priority: hold
@@ -337,7 +338,7 @@ operations:
     body: {required: false, schema: EmailWish}
     responses:
       202: {description: The email is queued., schema: Receipt}
-    errors: [BadRequest, Unauthenticated, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, Unauthenticated, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   drawFactorSecret:
     route: GET /api/v1/me/second-factor/secret
@@ -478,6 +479,10 @@ schemas:
       sms_code: {type: string, maxLength: 16, x-max-bytes: 16}
       code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
       language: {type: string, enum: [zh, en, de, fr, es], description: Of a new account's messages.}
+      new_account:
+        type: boolean
+        description: Whether a number without an account gets one. If absent it does, unless a customer has typed the number into a profile.
+          Otherwise the response is `phone_not_linked`, and the code stays valid.
 
   SignInPhoneChange:
     type: object
@@ -492,7 +497,7 @@ schemas:
     type: object
     required: [username, password]
     properties:
-      username: {type: string, description: Username., maxLength: 64, x-max-bytes: 64}
+      username: {type: string, description: "The username, or a verified email address.", maxLength: 254, x-max-bytes: 1024}
       password: {type: string, description: Password., maxLength: 128, x-max-bytes: 1024}
       code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
       renewable: {type: boolean, default: false, description: Tokens that are refreshed instead of one for half a day.}
@@ -507,6 +512,7 @@ schemas:
       refresh_token:
         type: string
         description: "Of a renewable session: for `POST /api/v1/sessions/refresh` when the token has expired. Keep it where only you read it."
+      username: {type: string, description: Only after a sign-in with an email address.}
 
   Refresh:
     type: object
@@ -534,17 +540,19 @@ schemas:
 
   Me:
     type: object
-    required: [account_id, username, email, email_confirmed, language, second_factor, created_at]
+    required: [account_id, username, email, email_confirmed, reached_by, watch_reached_by, language, second_factor, created_at]
     properties:
       account_id: {type: string, description: 16 hex digits.}
       username: {type: string, description: Username.}
       email: {type: string, description: The account's email address.}
       email_confirmed: {type: boolean, description: The address has been verified.}
+      reached_by: {type: string, enum: [email, text, shop], description: "How news of my bookings reaches me now, beside push channels. With `shop`, nothing is sent."}
+      watch_reached_by: {type: string, enum: [email, text, shop], description: The same for news of a watch job that has booked nothing.}
       language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account.}
       second_factor: {type: boolean, description: Signing in asks for a code.}
       common_password: {type: boolean, description: "The password is easy to guess. It keeps working, but staff should change it."}
       created_at: {type: string, format: date-time, description: When it was opened.}
-      sign_in_phone: {type: string, description: "The number that signs in by code, in E.164 form. It gets the messages unless an email address is verified."}
+      sign_in_phone: {type: string, description: "The number that signs in by code, in E.164 form."}
 
   MeChange:
     type: object

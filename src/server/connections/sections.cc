@@ -44,6 +44,11 @@ std::vector<section> make_sections() {
             {"code_template", type::text},
             {"booking_template", type::text},
             {"journey_template", type::text},
+            {"watch_template", type::text},
+            {"international_code_template", type::text, kAdvanced},
+            {"international_booking_template", type::text, kAdvanced},
+            {"international_journey_template", type::text, kAdvanced},
+            {"international_watch_template", type::text, kAdvanced},
             {"account_sid", type::text},
             {"auth_token", type::text, kSecret},
             {"from", type::text},
@@ -127,7 +132,8 @@ std::vector<section> make_sections() {
 // Keys must not cross a network unencrypted.
 bool is_safe_url(std::string const& url) {
   auto const to = outbound::destination_in(url);
-  return to && (to->scheme == "https" || (to->scheme == "http" && is_loopback_host(to->host)));
+  return to &&
+         (to->scheme == "https" || (to->scheme == "http" && outbound::is_loopback_host(to->host)));
 }
 
 // Empty if there is none.
@@ -188,12 +194,6 @@ std::string_view overriding_flag(section_id id, serve_arguments const& given) {
       return "";
   }
   std::unreachable();
-}
-
-bool is_loopback_host(std::string const& host) {
-  auto const address = ip_address_in(host);
-  return host == "localhost" ||
-         (address && outbound::kind_of(*address) == outbound::address_kind::loopback);
 }
 
 std::string value_of(field_values const& values, std::string_view name) {

@@ -161,6 +161,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_departure_board_endpoints(table);
   console::add_departure_message_endpoints(table);
   console::add_departure_operation_endpoints(table);
+  console::add_unreachable_booking_endpoints(table);
   console::add_draft_endpoints(table);
   console::add_draft_entity_endpoints(table);
   console::add_email_endpoints(table);
@@ -172,8 +173,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_order_correction_endpoints(table);
   console::add_order_export_endpoints(table);
   console::add_order_search_endpoints(table);
-  console::add_order_timeline_endpoints(table,
-                                        std::bind_front(&notify_module::recipients, &s.notify));
+  console::add_order_timeline_endpoints(table);
   console::add_import_endpoints(table);
   console::add_payout_endpoints(table);
   console::add_price_test_endpoints(table);
@@ -198,7 +198,6 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_single_departure_endpoints(table);
   console::add_breakdown_endpoints(table);
   console::add_role_limit_endpoints(table);
-  console::add_approval_endpoints(table);
 }
 
 api::middleware_chain chain_of(server& s, api::worker_pool& audit_writer) {
@@ -237,6 +236,7 @@ std::vector<http::route> api_routes(server& s) {
   connections::add_backup_endpoints(table, s.connected, backups, [&s] { s.jobs.wake(); });
   if (s.agencies.state() != nullptr) api::agencies::add_endpoints(table);
   if (s.agencies.state() != nullptr) api::resellers::add_endpoints(table);
+  api::console::add_approval_endpoints(table);
   api::resellers::restrict_to_own_sales(table);
   api::ops::add_static_endpoints(table);
   auto const more_metrics = [&s,

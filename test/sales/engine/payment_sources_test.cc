@@ -2,7 +2,9 @@
 
 #include <chrono>
 #include <string>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "sales/booking/money/voucher_state.h"
 #include "test/sales/engine/memory_archive.h"
@@ -33,6 +35,9 @@ class payment_sources : public test::product_test {
   void complete_card(std::uint64_t n) {
     auto const amount = sales.machine.find_payment({9, n}, kBuyer).value().amount;
     ASSERT_EQ(ask(take_payment{{9, n}, amount, {}, "pi_" + std::to_string(n)}), "ok");
+  }
+  take_payment test_payment_of(std::uint64_t n) {
+    return {{9, n}, sales.machine.find_payment({9, n}, kBuyer).value().amount, {}, "pi_test", true};
   }
   void pay_by_card(std::uint64_t n) {
     begin_by_card(n);
@@ -120,22 +125,94 @@ TEST_F(half_by_voucher, nor_does_a_change_of_the_other_ticket) {
   EXPECT_EQ(std::pair(due_back(), spendable(kGoodwill)), std::pair(2'000L, 2'000L));
 }
 
-TEST_F(half_by_voucher, a_void_voucher_stays_void_when_money_comes_back) {
+TEST_F(half_by_voucher, the_share_of_a_void_voucher_goes_to_a_new_one) {
   ASSERT_EQ(ask(void_voucher{kGoodwill, kStaff}), "ok") << "although it is spent";
   EXPECT_EQ(ask(void_voucher{kGoodwill, kStaff}), "unknown_voucher");
   EXPECT_EQ(
       ask(refund_tickets{.order = id(1), .account = kBuyer, .tickets = {}, .as_credit = true}),
       "credit_not_available");
-  EXPECT_EQ(sales.machine.quote(refund_tickets{id(1), kBuyer, {}}, sales.clock.now())
-                .value()
-                .unusable_vouchers,
-            std::vector{kGoodwill});
-  EXPECT_EQ(refund(1), 4'000);
+  ASSERT_EQ(refund(1, {1}), 2'000);
+  auto const replacement = refund_first_ticket(1).at(0).voucher;
   restart();
+  EXPECT_EQ(count(sales.machine.find_voucher(kGoodwill).balance), 0);
   ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)})), "ok");
   EXPECT_EQ(redeem(2, kGoodwill), "unknown_voucher");
-  EXPECT_EQ(count(sales.machine.find_voucher(kGoodwill).balance), 2'000);
-  EXPECT_EQ(ask(void_voucher{kGoodwill, kStaff}), "ok") << "writes it off";
+  EXPECT_EQ(redeem(2, replacement), "ok");
+  EXPECT_EQ(order(2).status, order_status::ticketed);
+  wait(24h);  // the books close
+}
+
+TEST_F(half_by_voucher, a_chargeback_of_half_the_price_ends_no_ticket) {
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 2'000);
+  EXPECT_EQ(order(1).status, order_status::ticketed);
+}
+
+TEST_F(payment_sources, a_chargeback_ends_the_tickets_once_and_sends_nothing) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)}, 2)), "ok");
+  pay_by_card(1);
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 4'000);
+  restart();
+  auto const records = sales.history.size();
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 4'000);
+  EXPECT_EQ(sales.history.size(), records);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(sales.machine.count().live_tickets, 0U);
+  EXPECT_EQ(due_back(), 0);
+  reverse(1, reversal_kind::dispute, reversal_state::cancelled, 4'000);
+  EXPECT_EQ(due_back(), 4'000) << "the bank has changed its mind, and the tickets are gone";
+  wait(24h);  // the books close
+}
+
+TEST_F(payment_sources, a_reversal_of_most_of_the_price_ends_the_ticket_and_refunds_the_rest) {
+  issue(100);
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  ASSERT_EQ(redeem(1, kGoodwill), "ok");
+  pay_by_card(1);
+  reverse(1, reversal_kind::external_refund, reversal_state::completed, 1'500);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(std::pair(due_back(), spendable(kGoodwill)), std::pair(400L, 100L));
+  wait(24h);  // the books close
+}
+
+TEST_F(payment_sources, a_refund_at_the_provider_pays_a_due_refund_before_it_ends_a_ticket) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)}, 2)), "ok");
+  pay_by_card(1);
+  ASSERT_EQ(refund(1, {0}), 2'000);
+  reverse(1, reversal_kind::external_refund, reversal_state::completed, 2'000);
+  EXPECT_EQ(order(1).status, order_status::ticketed);
+}
+
+TEST_F(payment_sources, a_refund_of_the_way_out_keeps_the_way_back) {
+  auto back = leg(2, 0, 1);
+  back.departure.day = back.departure.day + 9;
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2), back})), "ok");
+  pay_by_card(1);
+  wait(std::chrono::days{4});
+  reverse(1, reversal_kind::external_refund, reversal_state::completed,
+          count(order(1).tickets[0].price));
+  EXPECT_TRUE(order(1).refunded.empty());
+}
+
+TEST_F(payment_sources, a_chargeback_reaches_changed_tickets_and_a_change_that_awaits_payment) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 1)})), "ok");
+  pay_by_card(1);
+  ASSERT_EQ(ask(change(1, 2, leg(1, 0, 1))), "ok");
+  ASSERT_EQ(ask(change(2, 3, leg(0, 0, 2))), "ok");
+  ASSERT_EQ(order(3).status, order_status::reserved);
+  reverse(1, reversal_kind::dispute, reversal_state::completed, count(order(1).total));
+  EXPECT_EQ(order(3).status, order_status::cancelled);
+  EXPECT_EQ(sales.machine.count().live_tickets, 0U);
+  EXPECT_EQ(due_back(), 0);
+}
+
+TEST_F(payment_sources, a_chargeback_ends_a_pass_with_its_rides) {
+  order_pass(1);
+  pay_by_card(1);
+  buy(ride_on(1, 2));
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 1'500);
+  EXPECT_EQ(order(1).status, order_status::refunded);
+  EXPECT_EQ(order(2).status, order_status::refunded);
+  EXPECT_EQ(due_back(), 0);
   wait(24h);  // the books close
 }
 
@@ -172,7 +249,7 @@ TEST_F(payment_sources, a_refund_at_the_provider_blocks_as_much_of_a_gift_card) 
   EXPECT_EQ(count(order(2).due), 500);
 }
 
-TEST_F(payment_sources, a_spent_gift_card_is_blocked_when_its_money_comes_back) {
+TEST_F(payment_sources, a_chargeback_of_a_spent_gift_card_ends_the_tickets_that_it_bought) {
   auto const gift = buy_gift_card(1);
   ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)}, 2)), "ok");
   ASSERT_EQ(redeem(2, gift), "ok");
@@ -182,7 +259,7 @@ TEST_F(payment_sources, a_spent_gift_card_is_blocked_when_its_money_comes_back) 
       "credit_not_available")
       << "a chargeback would not reach it";
   reverse(1, reversal_kind::dispute, reversal_state::completed, 2'500);
-  EXPECT_EQ(refund(2), 4'000);
+  EXPECT_EQ(order(2).status, order_status::refunded);
   EXPECT_EQ(spendable(gift), 0);
 }
 
@@ -278,12 +355,51 @@ TEST_F(payment_sources, test_purchases_pay_for_nothing_in_a_live_shop) {
   ride.passengers[0].accepts_test_pass = false;
   EXPECT_EQ(ask(ride), "test_purchase");
   ASSERT_EQ(ask(hold_of(3, {leg(0, 0, 2)})), "ok");
-  EXPECT_EQ(ask(redeem_voucher{.order = id(3),
-                               .account = kBuyer,
-                               .voucher = order(2).vouchers.voucher,
-                               .payment = {8, 1},
-                               .accepts_test_voucher = false}),
-            "test_purchase");
+  sales.machine.take_test_money(test_money::refused);
+  EXPECT_EQ(redeem(3, order(2).vouchers.voucher), "test_purchase");
+  EXPECT_EQ(ask(pay_order{id(3), kBuyer}), "unsupported_payment_method");
+}
+
+TEST_F(payment_sources, a_test_payment_that_arrives_in_a_live_shop_buys_nothing) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  sales.machine.take_test_money(test_money::refused);
+  ASSERT_EQ(ask(test_payment_of(1)), "ok");
+  EXPECT_EQ(order(1).status, order_status::reserved);
+}
+
+TEST_F(payment_sources, test_money_and_real_money_never_share_a_booking) {
+  sales.machine.take_test_money(test_money::apart);
+  issue(500);
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  auto const late = test_payment_of(1);
+  ASSERT_EQ(redeem(1, kGoodwill), "ok");
+  EXPECT_EQ(ask(pay_order{id(1), kBuyer}), "test_and_real_money");
+  ASSERT_EQ(ask(late), "ok");
+  EXPECT_EQ(order(1).status, order_status::reserved);
+}
+
+TEST_F(payment_sources, ending_the_test_sales_leaves_real_ones_and_no_refund_to_send) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  begin_by_card(1);
+  ASSERT_EQ(ask(test_payment_of(1)), "ok");
+  order_pass(2);
+  ASSERT_EQ(ask(pay_order{id(2), kBuyer}), "ok");
+  ASSERT_EQ(ask(order_card{.order = id(3), .account = kBuyer, .product = "gift"}), "ok");
+  ASSERT_EQ(ask(pay_order{id(3), kBuyer}), "ok");
+  ASSERT_EQ(ask(hold_of(4, {leg(0, 0, 2)})), "ok");
+  pay_by_card(4);
+
+  auto const found = sales.machine.find_test_sales(10);
+  EXPECT_EQ(found.orders, (std::vector{id(1), id(2), id(3)}));
+  EXPECT_EQ(std::tuple(found.tickets, found.passes, found.gift_cards), std::tuple(1U, 1U, 1U));
+  for (auto const n : {1U, 2U, 3U, 4U}) {
+    ASSERT_EQ(ask(end_test_order{id(n)}), "ok");
+    EXPECT_EQ(order(n).status, n == 4 ? order_status::ticketed : order_status::refunded);
+  }
+  EXPECT_EQ(sales.machine.find_test_sales(10).order_count, 0U);
+  EXPECT_TRUE(sales.machine.under_way({}, 10).due.empty());
 }
 
 TEST_F(payment_sources, a_rest_below_the_minimum_is_raised_and_its_excess_goes_back) {

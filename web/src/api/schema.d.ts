@@ -2625,7 +2625,7 @@ export interface paths {
         get?: never;
         /**
          * Test a section, store it and put it in force
-         * @description If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it. Saving a payment provider turns the sandbox off.
+         * @description If the test fails, nothing changes. The site's address is stored without a test, because a server may be unable to reach it. Saving a payment provider turns the sandbox off. A change that takes the shop out of test mode also does `endTestSales`.
          */
         put: operations["saveConnection"];
         post?: never;
@@ -3107,7 +3107,7 @@ export interface paths {
         };
         /**
          * Get the voucher of a gift card or of a refund as credit, to hand it over
-         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and for staff who sold the gift card or refunded the order, or have the permission `voidVoucher`. The audit log records the access, and never the code.
+         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and only for the employee who sold the gift card or made the refund, for 15 minutes. The audit log records the access, and never the code.
          */
         get: operations["getAnyOrderVoucher"];
         put?: never;
@@ -3428,7 +3428,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel a departure
-         * @description Passengers are moved or refunded in full, and all are notified. A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
+         * @description Passengers are moved or refunded in full. All are notified, except those in `POST /api/v1/admin/unreachable-bookings`. A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
          */
         post: operations["cancelRun"];
         delete?: never;
@@ -4754,6 +4754,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/preview-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a link that lets its holder pay with test money
+         * @description It works for seven days, and only while the shop is in test mode.
+         */
+        post: operations["createPreviewLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/promo-codes": {
         parameters: {
             query?: never;
@@ -5612,6 +5632,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/test-sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the test orders that going live would end */
+        get: operations["listTestSales"];
+        put?: never;
+        post?: never;
+        /**
+         * End the test orders and free their seats
+         * @description Tickets, passes and unspent gift cards are refunded in full, and waitlist requests are cancelled. The shop's mode stays as it is.
+         */
+        delete: operations["endTestSales"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/texts/{language}": {
         parameters: {
             query?: never;
@@ -5685,6 +5726,26 @@ export interface paths {
          */
         put: operations["translateText"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/unreachable-bookings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the bookings on some departures that get no email or text
+         * @description Call it when you cancel, shorten, delay or retime departures, before or afterwards, and tell these passengers yourself. It covers each booking that has a valid ticket, or lost one because the departure was cancelled or shortened. The access is written to the audit log.
+         */
+        post: operations["listUnreachableBookings"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5779,7 +5840,7 @@ export interface paths {
         put?: never;
         /**
          * Void a voucher or pass permanently
-         * @description Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again; what a refund later gives back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do.
+         * @description Nothing is paid out, and tickets that it has bought stay valid. A voucher can never be spent again. Refunds of those tickets go to a new voucher; what an unpaid order gives back to it is written off by voiding it once more. Refused as `already_void` if there is nothing to do.
          */
         post: operations["voidRegisterEntry"];
         delete?: never;
@@ -7525,7 +7586,7 @@ export interface paths {
         put?: never;
         /**
          * Send a verification email to my current or a new address
-         * @description Without a body, verifies the current address. A new address needs the password, and takes effect once it is verified.
+         * @description Without a body, verifies the current address. A new address needs the password, and takes effect once it is verified. Without a mail server it is refused as `email_unavailable`.
          */
         post: operations["askConfirmation"];
         delete?: never;
@@ -7669,7 +7730,10 @@ export interface paths {
         };
         /** Get my phone number */
         get: operations["getPhone"];
-        /** Set my phone number */
+        /**
+         * Set my phone number
+         * @description It does not sign in. `PUT /api/v1/me/sign-in-phone` sets and replaces one that does.
+         */
         put: operations["setPhone"];
         post?: never;
         /** Delete my phone number */
@@ -7741,7 +7805,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Change the number that I sign in with */
+        /** Link or change the number that I sign in with */
         put: operations["changeSignInPhone"];
         post?: never;
         delete?: never;
@@ -8134,6 +8198,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{id}/payment-method-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the payment methods that I may use for an order
+         * @description They are the settings' `payment_methods`, except in test mode, where only staff and testers get the test methods.
+         */
+        post: operations["findOwnPaymentMethods"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{id}/payments": {
         parameters: {
             query?: never;
@@ -8478,7 +8562,7 @@ export interface paths {
         put?: never;
         /**
          * Sign in with a texted code
-         * @description A number's first sign-in creates its account. Staff cannot sign in this way.
+         * @description A number's first sign-in creates its account; see `new_account`. Staff cannot sign in this way.
          */
         post: operations["signInByPhone"];
         delete?: never;
@@ -8833,7 +8917,7 @@ export interface paths {
         put?: never;
         /**
          * Text a code to a phone
-         * @description Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries, and replaces earlier ones. An account with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`), by country (`phone_not_reachable`) and by day (`sms_unavailable`).
+         * @description Where `sends_sms` is on. The code proves the number once, within ten minutes and five tries. Using one ends the others. An account with a `sign_in_phone` may give such a code wherever its password is asked for. Codes are limited by number and network (`too_many_codes`), by country (`phone_not_reachable`) and by day (`sms_unavailable`).
          */
         post: operations["sendSmsCode"];
         delete?: never;
@@ -9284,7 +9368,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get metrics in the Prometheus text format */
+        /**
+         * Get metrics in the Prometheus text format
+         * @description Served on the address of `--metrics-listen`. Here it is not found, unless the server runs with `--metrics-public`.
+         */
         get: operations["getMetrics"];
         put?: never;
         post?: never;
@@ -10038,7 +10125,7 @@ export interface components {
                 page: boolean;
             }[];
             /**
-             * @description Email needs a mail server and a confirmed address.
+             * @description `unconfirmed`: the account has no address. `not_configured`: there is no mail server.
              * @enum {string}
              */
             email_status: "ready" | "unconfirmed" | "not_configured";
@@ -10225,7 +10312,7 @@ export interface components {
              * @description How the owner came to own it.
              * @enum {string}
              */
-            source: "unknown" | "first_use" | "booked" | "assigned";
+            source: "unknown" | "ticketed" | "booked" | "assigned";
         };
         AgencyPrice: {
             /** @enum {string} */
@@ -10346,6 +10433,8 @@ export interface components {
         AgencySchedule: {
             /** Format: date-time */
             last_at: string | null;
+            /** @description The server was down at `last_at`, and nothing was submitted. */
+            last_missed: boolean;
             last_refusal: string;
             last_task_id: string | null;
             name: string;
@@ -11051,7 +11140,9 @@ export interface components {
             clients: components["schemas"]["ApiClient"][];
         };
         Approval: {
+            /** @description What it can cost; 0 if it is `unlimited`. */
             amount: components["schemas"]["Money"];
+            amount_off?: components["schemas"]["Money"];
             approval_id: string;
             /** Format: date-time */
             decided_at: string | null;
@@ -11064,11 +11155,14 @@ export interface components {
             } | null;
             /** @enum {string} */
             kind: "goodwill" | "waiver" | "cash_transfer";
+            max_uses?: number;
             /** @description The id of the operation that was requested, such as `issueVoucher`. */
             operation: string;
             /** @description The caller requested it. */
             own: boolean;
-            /** @description The `reason` in its body. */
+            /** @description This and the next two are the requested terms of a promo code. */
+            percent_off?: number;
+            /** @description The `reason` or `remark` in its body. */
             reason: string | null;
             /** Format: date-time */
             requested_at: string;
@@ -11078,8 +11172,10 @@ export interface components {
              * @enum {string}
              */
             status: "pending" | "approved" | "done" | "failed" | "declined" | "expired";
-            /** @description The order, username or shift in its path. */
+            /** @description The order, username, shift, promo code or billing account that it is about. */
             target: string | null;
+            /** @description True for a promo code whose cost has no bound. Only somebody without a limit can approve it. */
+            unlimited?: boolean;
         };
         Approvals: {
             approvals: components["schemas"]["Approval"][];
@@ -12448,7 +12544,7 @@ export interface components {
             problem?: string;
             /** @description It was saved in the console. */
             stored: boolean;
-            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
+            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "test_keys_unused" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
         };
         CorrectedEmail: {
             /** @description False without a mail server or valid tickets. */
@@ -12919,6 +13015,9 @@ export interface components {
             /** @description Those that would be moved to another departure or refunded. */
             without_place: number;
         };
+        DepartureList: {
+            departure_ids: string[];
+        };
         DepartureMessage: {
             /** @description Plain text. Each line is a paragraph. */
             text: string;
@@ -12937,13 +13036,7 @@ export interface components {
             }[];
             /** @description Of those bookings. */
             passengers: number;
-            unreachable: {
-                order_id: string;
-                passengers: number;
-                /** @enum {string} */
-                reason: "no_email" | "unconfirmed_email";
-                reference: components["schemas"]["OrderReference"];
-            }[];
+            unreachable: components["schemas"]["UnreachableBooking"][];
         };
         DeparturePassengers: {
             /** @description Erased passengers are left out. */
@@ -14069,7 +14162,7 @@ export interface components {
         GoLiveStep: {
             done: boolean;
             /** @enum {string} */
-            name: "timetable" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms" | "tax_distances";
+            name: "timetable" | "fares" | "site" | "https" | "mail" | "payments" | "test_mode" | "backups" | "second_factor" | "tax" | "seller_address" | "terms" | "tax_distances";
         };
         Grant: {
             /** @description Only in the list, for callers who may grant roles over the whole operator. */
@@ -14762,12 +14855,22 @@ export interface components {
              * @enum {string}
              */
             language: "zh" | "en" | "de" | "fr" | "es";
+            /**
+             * @description How news of my bookings reaches me now, beside push channels. With `shop`, nothing is sent.
+             * @enum {string}
+             */
+            reached_by: "email" | "text" | "shop";
             /** @description Signing in asks for a code. */
             second_factor: boolean;
-            /** @description The number that signs in by code, in E.164 form. It gets the messages unless an email address is verified. */
+            /** @description The number that signs in by code, in E.164 form. */
             sign_in_phone?: string;
             /** @description Username. */
             username: string;
+            /**
+             * @description The same for news of a watch job that has booked nothing.
+             * @enum {string}
+             */
+            watch_reached_by: "email" | "text" | "shop";
         };
         MeChange: {
             /**
@@ -15160,6 +15263,8 @@ export interface components {
              */
             device?: "computer" | "phone" | "wechat";
             method: components["schemas"]["PaymentMethod"];
+            /** @description The token of a preview link. It allows test payments in test mode. */
+            preview?: string;
         };
         NewPhone: {
             /** @description With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter. */
@@ -15267,7 +15372,7 @@ export interface components {
              * @default false
              */
             renewable?: boolean;
-            /** @description Username. */
+            /** @description The username, or a verified email address. */
             username: string;
         };
         NewShift: {
@@ -15935,6 +16040,9 @@ export interface components {
             text?: string;
             ticket_ids?: string[];
         };
+        OwnPaymentMethods: {
+            methods: components["schemas"]["PaymentMethod"][];
+        };
         Party: {
             /** @description For the parameter `party`. */
             party: string;
@@ -16191,6 +16299,8 @@ export interface components {
              * @enum {string}
              */
             language?: "zh" | "en" | "de" | "fr" | "es";
+            /** @description Whether a number without an account gets one. If absent it does, unless a customer has typed the number into a profile. Otherwise the response is `phone_not_linked`, and the code stays valid. */
+            new_account?: boolean;
             phone: string;
             sms_code: string;
         };
@@ -16213,6 +16323,17 @@ export interface components {
             /** @description Of a station that has a namesake elsewhere: the nearest one with another name. */
             near?: string;
             near_en?: string;
+        };
+        Preview: {
+            /** @description The token of a preview link. It allows test payments in test mode. */
+            preview?: string;
+        };
+        PreviewLink: {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description What a program sends as `preview` with a payment. */
+            token: string;
+            url: string;
         };
         /** @description One step in the calculation of a price. */
         PriceStep: {
@@ -16302,7 +16423,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "sms_unavailable" | "phone_not_reachable" | "too_many_codes" | "sms_code_invalid" | "phone_taken" | "phone_signs_in" | "name_change_closed" | "ask_seller" | "choose_passengers" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "wechat_authorization_invalid" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "common_password" | "password_change_required" | "second_factor_setup_required" | "own_second_factor_missing" | "fresh_sign_in_required" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "email_unavailable" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "stop_not_reached" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "already_exists" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "watched_trains_cancelled" | "watched_trains_left" | "watched_trains_not_running" | "watched_trains_late" | "watched_passengers_ticketed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "name_not_correctable" | "email_not_correctable" | "email_guards_voucher" | "setup_link_invalid" | "setup_complete" | "invitation_invalid" | "invitation_expired" | "invitation_for_other_address" | "too_many_invitations" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_tender" | "not_own_sale" | "voucher_exceeds_fees" | "too_many_transfers" | "shift_not_closed" | "own_shift" | "count_unchanged" | "too_many_corrections" | "own_sale" | "reseller_suspended" | "paid_from_agency_funds" | "approval_required" | "approval_declined" | "approval_expired" | "approval_decided" | "already_requested" | "approval_used" | "approval_outdated" | "unknown_approval" | "own_request" | "requester_not_allowed" | "above_own_limit" | "too_many_approvals" | "ticket_compensated" | "already_compensated" | "import_running" | "file_unreadable" | "column_missing" | "too_many_rows" | "no_rows" | "row_malformed" | "value_missing" | "value_invalid" | "date_invalid" | "amount_invalid" | "row_repeated" | "total_row" | "station_not_found" | "departure_not_found" | "departure_ambiguous" | "seat_ambiguous" | "seat_named_twice" | "booking_rows_differ" | "pass_over" | "no_late_journey" | "compensation_not_offered" | "delay_too_short" | "delay_announced" | "delay_excused" | "compensation_too_small" | "claim_too_late" | "did_not_travel" | "tenders_mismatch" | "not_voidable" | "void_too_late" | "fee_not_returnable" | "credit_not_available" | "refund_not_collected" | "refund_exceeds_payment" | "payment_not_refundable" | "account_holds_value" | "tender_not_held" | "refund_due" | "unknown_note" | "too_many_notes" | "not_assigned" | "not_a_driver" | "driver_shift_required" | "on_board_sale_too_early" | "delay_report_too_early" | "driver_has_ticket" | "newer_check_in" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "export_too_large" | "no_recipients" | "too_many_messages" | "report_range_invalid" | "report_not_ready" | "invalid_month" | "month_still_running" | "invalid_account_number" | "month_export_too_large" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "reseller_has_sales" | "billing_accounts_full" | "billing_account_suspended" | "not_chargeable" | "booking_invoiced" | "invoiced_monthly" | "month_too_large" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "terminal_outdated" | "change_is_rail_only" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "connection_overridden" | "connection_invalid" | "connection_test_failed" | "secret_required" | "site_required" | "provider_in_use" | "public_demo" | "backup_folder_unwritable" | "server_replaced" | "catching_up" | "node_unfit" | "sms_unavailable" | "phone_not_reachable" | "too_many_codes" | "sms_code_invalid" | "phone_taken" | "phone_signs_in" | "phone_not_linked" | "traveller_exists" | "name_change_closed" | "ask_seller" | "choose_passengers" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "unknown_product" | "product_not_offered" | "product_sold_out" | "extra_sold_out" | "too_many_extras" | "extras_unchanged" | "extra_for_part_of_journey" | "seat_kept_for_extra" | "unknown_pass" | "pass_not_valid" | "pass_used_up" | "pass_has_reservations" | "pass_not_reserved" | "unknown_voucher" | "voucher_not_applicable" | "gift_card_used" | "too_many_tickets" | "voucher_blocked" | "pass_blocked" | "test_purchase" | "own_voucher" | "already_void" | "test_and_real_money" | "test_payment_not_allowed" | "fares_not_set" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "currency_mismatch" | "refund_under_way" | "refund_outcome_unknown" | "refund_held" | "wechat_authorization_invalid" | "shift_required" | "fare_in_review" | "deduction_too_large" | "connection_broken" | "return_before_outward" | "too_many_changes" | "ambiguous_reference" | "checkout_token_required";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -16659,7 +16780,7 @@ export interface components {
             method: string;
             /** @description Of the method `counter`. */
             tender?: components["schemas"]["Tender"];
-            /** @description In a quote: true if that voucher is void or blocked. */
+            /** @description In a quote: true if that voucher is blocked, because its payment was reversed. */
             unusable?: boolean;
             /** @description Of the method `voucher`: the first four characters of its code. */
             voucher?: string;
@@ -17016,9 +17137,9 @@ export interface components {
             company?: string;
             /**
              * Format: int64
-             * @description In minor units; 0: prepaid only.
+             * @description In minor units; 0: prepaid only. Left out, it stays as it is.
              */
-            credit_limit: number;
+            credit_limit?: number;
             /** @description Of a new user. */
             password?: string;
         };
@@ -17266,6 +17387,8 @@ export interface components {
             refresh_token?: string;
             /** @description Send as `Authorization: Bearer <token>`. */
             token: string;
+            /** @description Only after a sign-in with an email address. */
+            username?: string;
         };
         Sessions: {
             sessions: components["schemas"]["OpenSession"][];
@@ -17285,7 +17408,7 @@ export interface components {
             child_age_limit: number;
             /** @description Children cannot travel alone. */
             children_need_adult: boolean;
-            /** @description The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. */
+            /** @description The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. Absent while nothing implies one. */
             country?: string;
             /** @description ISO 4217 code of all prices. */
             currency: string;
@@ -17361,7 +17484,7 @@ export interface components {
                 title_en: string;
                 title_zh: string;
             } | null;
-            /** @description Tickets can be had without money: the sandbox is on, or a payment provider has test keys. */
+            /** @description The sandbox is on, or the payment providers have test keys. `findOwnPaymentMethods` says whether you may use them. */
             test_mode?: boolean;
             /** @description Tickets in one order, one for each passenger and leg. */
             tickets_max?: number;
@@ -17910,6 +18033,21 @@ export interface components {
             title: components["schemas"]["ShopText"];
             version: number;
         };
+        TestSales: {
+            gift_cards: number;
+            /** @description With unpaid orders that have a test voucher or pass. */
+            order_count: number;
+            /** @description The first 20. */
+            orders: {
+                /** Format: date-time */
+                created_at: string;
+                order_id: string;
+                reference: string;
+            }[];
+            passes: number;
+            tickets: number;
+            waitlist_requests: number;
+        };
         TextTranslation: {
             /** @description The English text, such as a `name_en`, or else the only one. */
             source: string;
@@ -18119,6 +18257,24 @@ export interface components {
         TransportMode: "rail" | "bus" | "ferry";
         Travellers: {
             travellers: components["schemas"]["KnownTraveller"][];
+        };
+        UnreachableBooking: {
+            departure_id: string;
+            order_id: string;
+            passengers: number;
+            /** @description The buyer's number in E.164 form, if one is known. */
+            phone?: string;
+            /**
+             * @description `no_sms`: no SMS provider takes the number. `too_long`: a message from staff does not fit in a text.
+             * @enum {string}
+             */
+            reason: "no_email" | "no_mail_server" | "no_sms" | "too_long";
+            reference: components["schemas"]["OrderReference"];
+        };
+        UnreachableBookings: {
+            bookings: components["schemas"]["UnreachableBooking"][];
+            /** @description There may be more. A request lists at most 500 bookings, and examines at most 20,000. */
+            truncated: boolean;
         };
         /** @description The services on which some stops, or all, cannot be booked for lack of a fare. */
         Unsellable: {
@@ -18449,7 +18605,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description precondition_failed: it has changed since it was read */
+        /** @description precondition_failed: it has changed since it was read; already_exists: it was to be new */
         PreconditionFailed: {
             headers: {
                 [name: string]: unknown;
@@ -18536,6 +18692,8 @@ export interface components {
         Admission: string;
         /** @description The reference or the id of any order of the booking. Another account's booking looks like one that does not exist. A reference finds the account's latest 10,000 orders. For staff, one that several bookings share is refused as `ambiguous_reference`. */
         BookingReference: string;
+        /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+        CreateOnly: string;
         /** @description A departure_id. */
         DepartureId: string;
         /** @description A kind of entity, or a document. */
@@ -19383,7 +19541,10 @@ export interface operations {
     nameBranch: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+                "If-None-Match"?: components["parameters"]["CreateOnly"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19405,6 +19566,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -20445,7 +20607,10 @@ export interface operations {
     putOffice: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+                "If-None-Match"?: components["parameters"]["CreateOnly"];
+            };
             path: {
                 /** @description An office. */
                 id: string;
@@ -20472,6 +20637,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -24345,7 +24511,10 @@ export interface operations {
     putClient: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+                "If-None-Match"?: components["parameters"]["CreateOnly"];
+            };
             path: {
                 /** @description Of the client. */
                 name: string;
@@ -24371,6 +24540,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -28586,6 +28756,29 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    createPreviewLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PreviewLink"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listPromoCodes: {
         parameters: {
             query?: {
@@ -28678,6 +28871,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -28735,6 +28929,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -29527,7 +29722,10 @@ export interface operations {
     putReseller: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+                "If-None-Match"?: components["parameters"]["CreateOnly"];
+            };
             path: {
                 /** @description A username. */
                 name: string;
@@ -29554,6 +29752,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -29681,7 +29880,10 @@ export interface operations {
     putRole: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `*` only adds: what exists is not replaced, and the response is `already_exists`. */
+                "If-None-Match"?: components["parameters"]["CreateOnly"];
+            };
             path: {
                 /** @description 2 to 32 of a-z, 0-9 and `-`. */
                 name: string;
@@ -29707,6 +29909,7 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -30405,6 +30608,51 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listTestSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Those that still hold a seat or a value. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestSales"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    endTestSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description None is left. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listTexts: {
         parameters: {
             query?: never;
@@ -30581,6 +30829,37 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listUnreachableBookings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DepartureList"];
+            };
+        };
+        responses: {
+            /** @description In the order of the departures. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreachableBookings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -34149,6 +34428,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthenticated"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -34585,7 +34865,10 @@ export interface operations {
     };
     addTraveller: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Replaces a saved traveller who has this document, and another name or type. Without it, that is `traveller_exists`. */
+                replace?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -34607,6 +34890,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthenticated"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
@@ -35308,6 +35592,38 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    findOwnPaymentMethods: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Preview"];
+            };
+        };
+        responses: {
+            /** @description Best first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnPaymentMethods"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     payOrder: {
         parameters: {
             query?: never;
@@ -35536,7 +35852,7 @@ export interface operations {
     getOrderVoucher: {
         parameters: {
             query?: {
-                /** @description Instead, the voucher that paid and got a refund, by its index in the booking's `money.refunded_to`. */
+                /** @description Instead, a voucher that got a refund, by its index in the booking's `money.refunded_to`. */
                 refunded_to?: number;
             };
             header?: never;
@@ -35917,6 +36233,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["WrongCredentials"];
             403: components["responses"]["ChallengeRequired"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
