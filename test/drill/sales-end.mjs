@@ -117,7 +117,9 @@ export async function drill(check) {
   if (imported.code !== 0) throw new Error(imported.said)
   await company.openAt('10:00')
   try {
-    await company.must('PUT', 'admin/balances/operator', { balance: 10_000, was: 0 })
+    const finance = await company.client.signIn('finance')
+    await company.must('PUT', 'admin/grants', { username: 'finance', role: 'finance' })
+    await company.client.call('PUT', '/api/v1/admin/balances/operator', { token: finance, body: { balance: 10_000, was: 0 } })
     company.ids = Object.fromEntries((await company.legs('AAA', 'BBB', date)).map((leg) => [leg.service, leg.departure_id]))
     const left = await atDeparture(company)
     await webCutOff(company)
