@@ -61,9 +61,6 @@ class Company extends Operator {
 async function atDeparture(company) {
   const [online, atCounter] = [await company.holdOnline('B1'), await company.holdAtCounter('B1')]
   company.same('a hold ends when its bus leaves', [online.hold_expires_at, atCounter.hold_expires_at], [at('10:04'), at('10:04')])
-  const { order_id: id, tickets } = await company.buyOnline('B1')
-  const bag = await company.must('POST', `orders/${id}/extras`, { tickets: [{ ticket_id: tickets[0].ticket_id, extras: [{ code: 'bag' }] }] })
-  company.same('so does that of an extra', await company.deadlineOf(bag), at('10:04'))
   return online
 }
 
@@ -77,6 +74,9 @@ async function webCutOff(company) {
   const refusals = [await company.send('POST', 'orders', company.order('B1')), await change('B1')]
   company.same('the shop neither sells it nor changes to it', refusals.map(({ body }) => body.code), ['sales_closed', 'sales_closed'])
   company.same('a web hold ends at the cut-off', (await company.holdOnline('B2')).hold_expires_at, at('10:05'))
+  const { order_id: soon, tickets } = await company.buyOnline('B2')
+  const bag = await company.must('POST', `orders/${soon}/extras`, { tickets: [{ ticket_id: tickets[0].ticket_id, extras: [{ code: 'bag' }] }] })
+  company.same('so does that of an extra', await company.deadlineOf(bag), at('10:05'))
   const sale = await company.holdAtCounter('B1')
   company.same('a clerk still takes cash', (await company.must('POST', `admin/orders/${sale.order_id}/payments`, { method: 'counter' })).status, 'TICKETED')
 }

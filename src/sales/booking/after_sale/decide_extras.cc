@@ -31,7 +31,7 @@ namespace {
 struct extras_plan {
   exchange replaces;
   minor_units credit{};
-  instant pay_by{};
+  instant pay_by = instant::max();
   std::vector<std::uint8_t> fee_free{};  // of the new tickets
   std::vector<std::uint8_t> lasting{};   // likewise
   quote_view cost{};
@@ -77,7 +77,7 @@ class extras_planner {
     }
     if (is_unchanged && !request_.infant) return refuse(refusal_code::extras_unchanged, "tickets");
     if (!request_.part_of_journey) TRY(check_whole_journeys());
-    plan_.pay_by = hold_deadline(at_, places_);
+    plan_.pay_by = std::min(plan_.pay_by, hold_deadline(at_, places_));
     cost.promo = promo_use_of(cost.tickets);
     TRY(check_capacity(book_, sale_.rules, cost.tickets, plan_.replaces.parts()));
     if (request_.infant) TRY(add_infant(*request_.infant));
