@@ -100,7 +100,7 @@ async function reversed(check, { agency, server, mock, notify, balance }) {
   await notify(paid(10_050), { dispute: 'lost' })
   check('a lost dispute is debited once, even if the money is spent', (await balance()) === -70)
   await server.stop()
-  run('verify', '--data', server.data)
+  check('that overdraft is no damage', run('verify', '--data', server.data).code === 0)
   await server.start()
   await twice(paid(10_050), { dispute: 'won' })
   check('it is credited again if the bank changes its mind', (await balance()) === 30.5)

@@ -205,6 +205,21 @@ TEST_F(payment_sources, a_chargeback_reaches_changed_tickets_and_a_change_that_a
   EXPECT_EQ(due_back(), 0);
 }
 
+TEST_F(payment_sources, a_chargeback_of_its_deposit_ends_a_waitlist_request) {
+  buy(hold_of(1, {leg(1, 0, 2)}, 4));
+  ASSERT_EQ(
+      ask(join_waitlist{.order = id(2),
+                        .account = kBuyer,
+                        .wishes = {{.departure = leg(1, 0, 2).departure, .to = stop_index{2}}},
+                        .passengers = hold_of(2, {}).passengers}),
+      "ok");
+  auto const deposit = count(order(2).due);
+  pay_by_card(2);
+  reverse(2, reversal_kind::dispute, reversal_state::completed, deposit);
+  EXPECT_EQ(order(2).status, order_status::cancelled);
+  EXPECT_EQ(due_back(), 0);
+}
+
 TEST_F(payment_sources, a_chargeback_ends_a_pass_with_its_rides) {
   order_pass(1);
   pay_by_card(1);

@@ -34,7 +34,7 @@ export default async function ({ open, step, t, server }) {
   const entry = page.getByRole('dialog', { name: id, exact: true })
   const question = page.getByRole('dialog', { name: r('voidHeading', { id }) })
   const history = entry.getByRole('list', { name: r('history') }).getByRole('listitem')
-  const voids = async () => (await staff.api('GET', `/admin/vouchers/${id}`)).history.filter(({ step }) => step === 'voided').map(({ amount }) => amount.amount)
+  const voids = async (number = id) => (await staff.api('GET', `/admin/vouchers/${number}`)).history.filter(({ step }) => step === 'voided').map(({ amount }) => amount?.amount)
   const received = []
   page.on('request', (request) => received.push(request.url()))
   await page.route(/\/api\/v1\/admin\/voucher/, async (route) => {
@@ -89,20 +89,37 @@ export default async function ({ open, step, t, server }) {
     assert.equal((await buyer('GET', `/orders/${trip.order_id}`)).status, 'TICKETED')
     const next = await holdTicket(buyer, 6)
     await assert.rejects(buyer('POST', `/orders/${next.order_id}/vouchers`, { code }), /unknown_voucher/)
+    await buyer('POST', `/orders/${next.order_id}/cancel`, {})
   })
 
-  await step('a refund goes to the void card, and is written off only once', async () => {
+  await step('the refund of its trip goes to a new voucher', async () => {
     await staff.api('POST', `/admin/orders/${trip.order_id}/refunds`, { reason: 'other' })
+    const replacement = await buyer('GET', `/orders/${trip.order_id}/voucher?refunded_to=0`)
+    assert.deepEqual(replacement.balance, trip.total)
     await page.reload()
-    await button(id).click()
-    await visible(entry.getByText(r('cameBack')))
+    await search(trip.reference, 2)
+    await visible(rows.getByText(`${replacement.code.slice(0, 4)}-…`))
+  })
+
+  await step('what an unpaid order held returns to a void voucher, and is written off only once', async () => {
+    const held = await staff.api('POST', '/admin/vouchers', { amount: 100, reason: 'Late coach' })
+    const [{ register_id: heldId }] = (await staff.api('POST', '/admin/voucher-searches', { text: held.code })).entries
+    const { order_id: unpaid } = await holdTicket(buyer, 7)
+    await buyer('POST', `/orders/${unpaid}/vouchers`, { code: held.code })
+    await staff.api('POST', `/admin/vouchers/${heldId}/void`, {})
+    await buyer('POST', `/orders/${unpaid}/cancel`, {})
+    await search(heldId, 1)
+    await button(heldId).click()
+    const details = page.getByRole('dialog', { name: heldId, exact: true })
+    const confirmation = page.getByRole('dialog', { name: r('voidHeading', { id: heldId }) })
+    await visible(details.getByText(r('cameBack')))
     await staff.inspect('came-back')
-    await button(r('void'), entry).click()
-    await staff.api('POST', `/admin/vouchers/${id}/void`, {})
-    await button(r('void'), question).click()
-    await visible(question.getByRole('alert').getByText(/already|已.*作废/))
+    await button(r('void'), details).click()
+    await staff.api('POST', `/admin/vouchers/${heldId}/void`, {})
+    await button(r('void'), confirmation).click()
+    await visible(confirmation.getByRole('alert').getByText(/already|已.*作废/))
     await staff.inspect('already-void')
-    assert.deepEqual(await voids(), [trip.total.amount, left])
+    assert.deepEqual((await voids(heldId)).filter(Boolean), [100])
   })
 
   await step('no response and no URL had a code', async () => {
