@@ -1,7 +1,7 @@
 // The operator connects SMS. A guest and an account then do without an email address.
 import assert from 'node:assert/strict'
 import { SmsProviders } from '../../../test/sms/providers.mjs'
-import { apiClient } from '../console/harness.mjs'
+import { apiClient, demoPassword } from '../console/harness.mjs'
 import { startGtfsServer } from './gtfs-server.mjs'
 import { seeTicket, startPayment } from './guest.steps.mjs'
 import { chooseTrain, searchFor } from './search.steps.mjs'
@@ -9,7 +9,7 @@ import { dateIn } from './trips.steps.mjs'
 
 export const variants = ['en-phone', 'zh-desktop']
 
-const [tester, newPhone, guestPhone, memberPhone, linkedPhone, textedPhone] = [1, 2, 3, 4, 5, 6].map((n) => `+44740012340${n}`)
+const [tester, newPhone, guestPhone, memberPhone, linkedPhone] = [1, 2, 3, 4, 5].map((n) => `+44740012340${n}`)
 const password = 'a story of phones'
 
 export async function startServer() {
@@ -99,8 +99,10 @@ export default async function ({ open, step, t, server }) {
     return apiClient(server.url, (await anyone('POST', '/sessions', { username, password })).token)
   }
 
-  await step('a customer with a password links the number in her profile', async () => {
-    await (await register('tess'))('PUT', '/me/phone', { phone: linkedPhone })
+  await step('a customer with a password links the number in her profile, and replaces a saved passenger', async () => {
+    const api = await register('tess')
+    await api('PUT', '/me/phone', { phone: linkedPhone })
+    await api('POST', '/me/travellers', { name: 'Tess Reed', document_type: 'passport', document_number: 'E1234567' })
     const { page, field, button, goto, inspect } = await open()
     const signIn = () => page.locator('form').getByRole('button', { name: t('account.signIn'), exact: true }).click()
     await goto('/sign-in?next=/privacy')
@@ -128,7 +130,16 @@ export default async function ({ open, step, t, server }) {
     await inspect('link')
     await button(t('sms.link')).click()
     await button(t('sms.unlink')).waitFor()
+    await button(t('traveller.add')).click()
+    await field(t('passenger.name')).fill('Tom Reed')
+    await button(t('passenger.addDocument')).click()
+    await field(t('passenger.document')).selectOption('passport')
+    await field(t('passenger.numberOptional')).fill('E1234567')
+    await button(t('traveller.save'), page.locator('form')).click()
+    await button(t('traveller.replace', { name: 'Tess Reed' })).waitFor()
     await inspect('linked')
+    await button(t('traveller.replace', { name: 'Tess Reed' })).click()
+    await button(t('traveller.removeOne', { name: 'Tom Reed' })).waitFor()
   })
 
   await step('a used link offers another email, whose address then signs in', async () => {
@@ -161,9 +172,7 @@ export default async function ({ open, step, t, server }) {
   })
 
   await step("the link of Aliyun's template opens an account's booking", async () => {
-    const api = await register('uma')
-    await api('POST', '/sms-codes', { phone: textedPhone })
-    await api('PUT', '/me/sign-in-phone', { phone: textedPhone, sms_code: codeIn(await sms.message(textedPhone, 1)), password })
+    const { api } = owner
     const { journeys } = await api('GET', `/journeys?from=HAR&to=CLI&date=${await dateIn(api, 3)}`)
     const [{ legs: [{ departure_id }], classes }] = journeys
     const order = await api('POST', '/orders', { legs: [{ departure_id, from: 'HAR', to: 'CLI', class: classes[0].class }], passengers: [{ name: 'Uma Reed' }] })
@@ -171,8 +180,8 @@ export default async function ({ open, step, t, server }) {
     const link = `/find-booking?reference=${order.reference}`
     await goto(link)
     await page.getByRole('link', { name: t('guest.signInForTrips') }).click()
-    await field(t('account.username')).fill('uma')
-    await field(t('account.password')).fill(password)
+    await field(t('account.username')).fill('owner')
+    await field(t('account.password')).fill(demoPassword)
     await button(t('account.signIn'), page.locator('form')).click()
     await page.waitForURL(`**/orders/${order.order_id}`)
   })
