@@ -150,9 +150,12 @@ outbound::sms_service read_sms(field_values const& values, channels::sms_depende
 }
 
 void check_sms_countries(field_values const& values) {
-  if (!has_sms_templates(values)) return;
   auto allowed = read_sms_countries(value_of(values, "countries"));
-  if (allowed.empty()) allowed.emplace(operator_country());
+  if (allowed.empty()) {
+    if (operator_country() == kUnknownCountry) throw std::invalid_argument{"countries is required"};
+    allowed.insert(operator_country());
+  }
+  if (!has_sms_templates(values)) return;
   for (auto const& country : allowed) {
     read_sms_templates(values, country == "CN", true);
   }

@@ -11,7 +11,7 @@ namespace chepiao::app::connections {
 
 outbound::sms_service read_sms(field_values const&, channels::sms_dependencies const&);
 
-// That there are templates for each allowed country. Stored values may lack them.
+// That some country is allowed, and each has its templates. Stored values may fail this.
 void check_sms_countries(field_values const&);
 
 // Sends a code that opens nothing, and a sample with each other template that the provider has for
