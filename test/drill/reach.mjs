@@ -71,7 +71,7 @@ async function withSms(shop) {
 
 async function withEmail(shop, { tess, inbox, hook }) {
   await shop.server.stop()
-  shop.server.settings.push(...inbox.flags(), '--callback-network', '127.0.0.1/32', '--callback-port', new URL(hook.origin).port)
+  shop.server.settings = ['--open-orders-per-account', '1000', ...inbox.flags(), '--callback-network', '127.0.0.1/32', '--callback-port', new URL(hook.origin).port]
   await shop.start()
   await shop.must('PATCH', 'me', { language: 'en' }, tess)
   const emailWith = async (text) => {

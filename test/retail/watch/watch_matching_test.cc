@@ -152,7 +152,7 @@ TEST_F(watch_matching, ends_a_job_as_over_when_its_trains_left_during_a_restart)
   works();
   EXPECT_EQ(job(1).state, watch_state::over);
   ASSERT_EQ(failures.size(), 1U);
-  EXPECT_EQ(failures[0].why, refusal_code::watched_trains_left);
+  EXPECT_EQ(failures[0], refusal_code::watched_trains_left);
 }
 
 TEST_F(watch_matching, goes_on_until_a_student_gets_a_trip_back) {

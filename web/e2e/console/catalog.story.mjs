@@ -28,7 +28,7 @@ export default async function ({ open, step, t, server }) {
     await dialog.waitFor({ state: 'detached' })
   }
   const workingDraft = async () => `${drafts}/${(await api('GET', drafts)).drafts.find(({ state }) => state === 'open').id}`
-  let line, sold
+  let line, sold, walkIn
 
   await step('a calendar is the first edit, and starts a draft', async () => {
     await staff.goto('/catalog/calendars')
@@ -113,6 +113,8 @@ export default async function ({ open, step, t, server }) {
     const { journeys } = await api('GET', `/journeys?from=AOH&to=CAPE&date=${day(4)}`)
     const buyer = await signInToApi(server.url, 'demo')
     sold = await buyer.api('POST', '/orders', order(journeys[0].legs[0].departure_id, 'AOH', 'CAPE', 1))
+    walkIn = await api('POST', '/admin/counter/orders', { ...order(journeys[0].legs[0].departure_id, 'AOH', 'CAPE', 1), phone: '+8613800138000' })
+    await api('POST', `/admin/orders/${walkIn.order_id}/payments`, { method: 'counter' })
   })
 
   await step('taking out a sold day needs a decision, and can wait for a set time', async () => {
@@ -122,6 +124,7 @@ export default async function ({ open, step, t, server }) {
     await dialog.getByRole('checkbox', { name: c('fields.runs') }).uncheck()
     await saveDialog()
     await reviewWorkingDraft(staff)
+    await page.getByRole('listitem').filter({ hasText: walkIn.reference }).getByRole('link', { name: '+8613800138000' }).waitFor()
     await button(c('activation.now')).click()
     await page.getByText(c('activation.choosePolicy')).waitFor()
     await page.getByRole('checkbox', { name: c('activation.later') }).check()

@@ -31,7 +31,7 @@ export default async function ({ open, step, t, server: { url } }) {
   const anyone = apiClient(url)
   const { token } = await anyone('POST', '/guest-sessions', { email: wrong, language: 'de' })
   const order = await buyReturn(apiClient(url, token), 'Gerta Müller')
-  const unverified = await buyReturn((await signInToApi(url, 'demo')).api, 'Tom Baker')
+  await buyReturn((await signInToApi(url, 'demo')).api, 'Tom Baker') // with an unverified address, which is reached
   const phone = '+4915123456789'
   const walkIn = await staff.api('POST', '/admin/counter/orders', { ...(await returnTrip(anyone, 'Ida Brandt')), phone })
   await staff.api('POST', `/admin/orders/${walkIn.order_id}/payments`, { method: 'counter' })
@@ -40,7 +40,7 @@ export default async function ({ open, step, t, server: { url } }) {
   await step('a message is previewed, and arrives as text in a German email', async () => {
     await staff.goto(`/departures/${order.legs[0].departure_id}`)
     const preview = await writeToPassengers(staff, 'Abfahrt heute an Steig <4>.\nToday we leave from bay 4.')
-    assert.deepEqual([walkIn.reference, phone, unverified.reference].map((each) => preview.includes(each)), [true, true, false])
+    assert.deepEqual(preview.match(/^\w{8} · \S+/gm), [`${walkIn.reference} · ${phone}`])
     const email = await inbox.email(wrong, 2)
     assert.match(email.subject, /Mitteilung zu Ihrer Reise/)
     assert.match(email.html, /Steig &lt;4&gt;/)
