@@ -1,7 +1,7 @@
 // A planner builds a coach line in the editors, reviews and activates it, takes a sold day out, and rolls back.
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { day, order } from '../../../test/drill/client.mjs'
+import { day, order, traveller } from '../../../test/drill/client.mjs'
 import { activateReviewedDraft, pasteStops, reviewWorkingDraft, stopCell } from './catalog.steps.mjs'
 import { signInToApi } from './harness.mjs'
 
@@ -113,7 +113,7 @@ export default async function ({ open, step, t, server }) {
     const { journeys } = await api('GET', `/journeys?from=AOH&to=CAPE&date=${day(4)}`)
     const buyer = await signInToApi(server.url, 'demo')
     sold = await buyer.api('POST', '/orders', order(journeys[0].legs[0].departure_id, 'AOH', 'CAPE', 1))
-    walkIn = await api('POST', '/admin/counter/orders', { ...order(journeys[0].legs[0].departure_id, 'AOH', 'CAPE', 1), phone: '+8613800138000' })
+    walkIn = await api('POST', '/admin/counter/orders', { ...order(journeys[0].legs[0].departure_id, 'AOH', 'CAPE', 1), passengers: [traveller(99)], phone: '+8613800138000' })
     await api('POST', `/admin/orders/${walkIn.order_id}/payments`, { method: 'counter' })
   })
 

@@ -70,6 +70,14 @@ export default async function ({ open, step, t, server: { url } }) {
     await assert.rejects(anyone('POST', '/guest-orders', { token: confirmation.token }), /guest_link_invalid/)
   })
 
+  await step('a cancelled departure goes on showing whom to call', async () => {
+    const [, back] = walkIn.legs
+    await staff.api('POST', `/admin/departures/${back.departure_id}/cancel`, { keep_tickets: true })
+    await staff.goto(`/departures/${back.departure_id}`)
+    await page.getByRole('main').getByRole('link', { name: phone }).waitFor()
+    await staff.inspect('cancelled')
+  })
+
   await step('the list exports its tickets', async () => {
     await staff.goto('/orders?status=TICKETED')
     await staff.inspect('list')

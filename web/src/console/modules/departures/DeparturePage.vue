@@ -14,7 +14,7 @@ import UiNotice from '@/ui/UiNotice.vue'
 import DepartureCause from '../compensation/DepartureCause.vue'
 import DepartureDrivers from '../driver/DepartureDrivers.vue'
 import AnnounceDialog, { type Announcement } from './AnnounceDialog.vue'
-import { departuresApi, type PassengerNames } from './api'
+import { type BoardDeparture, departuresApi, type PassengerNames } from './api'
 import BoardingList from './BoardingList.vue'
 import DepartureActions from './DepartureActions.vue'
 import DepartureFigures from './DepartureFigures.vue'
@@ -24,6 +24,7 @@ import QuotaTable from './QuotaTable.vue'
 import SeatChart from './SeatChart.vue'
 import StopTable from './StopTable.vue'
 import { stopTime } from './stops'
+import UnreachableBookings from './UnreachableBookings.vue'
 import WaitlistTable from './WaitlistTable.vue'
 
 const { id } = defineProps<{ id: string }>()
@@ -40,6 +41,7 @@ watch(() => chart.data, (now) => now?.settled === false && reloadSoon.start())
 
 const tabs = computed(() => ['seats', 'stops', 'passengers', 'waitlist', 'quota'].map((value) => ({ value, text: t(`c.departures.tabs.${value}`) })))
 const departure = computed(() => chart.data?.departure)
+const isDisrupted = (each: BoardDeparture): boolean => each.status !== 'runs' || Boolean(each.reported_cancelled || each.delay_minutes)
 const summary = computed(() => {
   if (!departure.value) return undefined
   const { origin, terminus } = departure.value
@@ -63,6 +65,7 @@ const summary = computed(() => {
       <UiNotice v-if="!data.settled" tone="warn">{{ $t('c.departures.settling') }}</UiNotice>
       <UiNotice v-else-if="data.tickets.some(({ kept }) => kept)" tone="warn">{{ $t('c.departures.breakdown.waiting', { count: data.tickets.filter(({ kept }) => kept).length }) }}</UiNotice>
       <UiNotice v-if="data.departure.reported_cancelled" tone="danger">{{ $t('c.departures.reportedCancelledText') }}</UiNotice>
+      <UnreachableBookings v-if="isDisrupted(data.departure)" :departure-ids="[id]" />
       <DepartureFigures :chart="data" />
       <DepartureCause :id="id" />
       <DepartureDrivers :id="id" />

@@ -23,10 +23,10 @@ export default {
   notServed: 'Does not call',
   skipsStops: 'Skips {count} stop | Skips {count} stops',
   reportedCancelled: 'Reported cancelled',
-  reportedCancelledText: 'The realtime feed has cancelled this departure. Its passengers have been notified, and can change or refund without a fee. Cancel it here to move or refund them all, or reopen sales if it runs.',
+  reportedCancelledText: 'The realtime feed has cancelled this departure. Its passengers can change or refund without a fee. Cancel it here to move or refund them all, or reopen sales if it runs.',
   reschedule: {
     copy: { title: 'Add an extra departure', text: 'It has the stops and fares of this one, and goes on sale at once.', confirm: 'Add departure', done: 'The extra departure is on sale' },
-    shift: { title: 'Shift the times', text: 'All times of this day’s departure move. Passengers keep their seats and are notified.', confirm: 'Shift times', done: 'The times are shifted' },
+    shift: { title: 'Shift the times', text: 'All times of this day’s departure move. Passengers keep their seats, and those who can be reached are notified.', confirm: 'Shift times', done: 'The times are shifted' },
     minutes: 'Minutes after {time}',
     minutesHint: 'For an earlier time, put a minus in front: -10',
     minutesInvalid: 'Enter whole minutes, at most {max} either way.',
@@ -111,7 +111,7 @@ export default {
       title: 'Cancel departure',
       confirm: 'Confirm cancellation',
       done: 'Departure cancelled',
-      text: 'This cannot be undone. Passengers are moved to the replacements you choose. Every buyer is notified.',
+      text: 'This cannot be undone. Passengers are moved to the replacements you choose. Buyers who can be reached are notified.',
     },
     shorten: {
       title: 'Shorten route',

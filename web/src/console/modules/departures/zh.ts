@@ -21,10 +21,10 @@ export default {
   notServed: '不停靠',
   skipsStops: '{count} 站不停靠',
   reportedCancelled: '报告停运',
-  reportedCancelledText: '实时数据报告该班次停运。已通知旅客，旅客可免费改签或退票。如需统一改乘或退票，请在此办理停运；如果照常运行，请恢复售票。',
+  reportedCancelledText: '实时数据报告该班次停运。旅客可免费改签或退票。如需统一改乘或退票，请在此办理停运；如果照常运行，请恢复售票。',
   reschedule: {
     copy: { title: '加开班次', text: '停站和票价与本班次相同，加开后立即开售。', confirm: '加开', done: '加开的班次已开售' },
-    shift: { title: '调整时刻', text: '当天这一班的全部时刻一起调整。旅客的座位不变，并会收到通知。', confirm: '调整时刻', done: '时刻已调整' },
+    shift: { title: '调整时刻', text: '当天这一班的全部时刻一起调整。旅客的座位不变，能联系到的旅客会收到通知。', confirm: '调整时刻', done: '时刻已调整' },
     minutes: '比 {time} 晚多少分钟',
     minutesHint: '如要提前，请在前面加负号，如 -10',
     minutesInvalid: '请输入整数分钟，前后最多 {max} 分钟。',
@@ -105,7 +105,7 @@ export default {
     opened: '已恢复售票',
   },
   change: {
-    cancel: { title: '停运', confirm: '确认停运', done: '已停运', text: '停运后不能恢复。旅客将改签到所选的替代班次，并通知每位购票人。' },
+    cancel: { title: '停运', confirm: '确认停运', done: '已停运', text: '停运后不能恢复。旅客将改签到所选的替代班次，能联系到的购票人会收到通知。' },
     shorten: { title: '缩短区间', confirm: '确认缩短', done: '区间已缩短', text: '缩短后不能恢复。乘车区间超出的旅客将改签到所选的替代班次，并通知购票人。' },
     restock: { title: '更换车型', confirm: '确认更换', done: '车型已更换', text: '旅客尽量保留原席位，否则换到同席别的其他席位。无法安排的改签到所选的替代班次，并通知购票人。' },
     origin: '始发站',
