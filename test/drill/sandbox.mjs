@@ -56,20 +56,19 @@ async function checkFigures(check, shop, what, tickets) {
 async function inTestMode(check, shop, server) {
   check('the start warns of the sandbox', /warning .*sandbox/.test(server.output), server.output)
   await shop.admin('PUT', 'balances/buyer', { balance: 1_000_000, was: 0 })
-  const changed = {}
   for (const method of ['sandbox', 'balance']) {
     const paid = await shop.buy(method)
     await checkMarks(check, shop, `a ticket paid by ${method}`, paid, method === 'sandbox')
-    changed[method] = await shop.change(paid, 6)
-    await checkMarks(check, shop, 'its free change', changed[method], method === 'sandbox')
+    await checkMarks(check, shop, 'its free change', await shop.change(paid, 6), method === 'sandbox')
   }
-  await checkFigures(check, shop, 'the figures count only the real ticket', 1)
+  const [test, real] = [await shop.buy('sandbox'), await shop.buy('balance')]
+  await checkFigures(check, shop, 'the figures count only the real tickets', 2)
 
   const isMix = ({ body }) => body.code === 'test_and_real_money'
-  const dearer = await shop.change(changed.balance, 6, 'S4')
+  const dearer = await shop.change(real, 6, 'S4')
   check('test money does not pay for the change of a real ticket', isMix(await shop.pay(dearer, 'sandbox')))
   await shop.call('POST', `orders/${dearer.order_id}/cancel`, {})
-  const gift = (await shop.admin('POST', 'vouchers', { amount: 3000 })).body.code
+  const gift = (await shop.admin('POST', 'vouchers', { amount: 3000, reason: 'A late bus' })).body.code
   const partly = await shop.hold()
   await shop.call('POST', `orders/${partly.order_id}/vouchers`, { code: gift })
   check('nor for the rest after a real voucher', isMix(await shop.pay(partly, 'sandbox')))
@@ -78,20 +77,20 @@ async function inTestMode(check, shop, server) {
   const credited = (await shop.buy('sandbox')).order_id
   await shop.call('POST', `orders/${credited}/refunds`, { as_credit: true })
   const { code } = (await shop.call('GET', `orders/${credited}/voucher`)).body
-  const pending = await shop.change(changed.sandbox, 6, 'S4')
+  const pending = await shop.change(test, 6, 'S4')
   check('real money does not pay for the change of a test ticket', isMix(await shop.pay(pending, 'balance')))
-  return { test: changed.sandbox, real: changed.balance, pending, code }
+  return { test, real, pending, code }
 }
 
 async function goLive(check, shop, { test, real, pending, code }) {
   const listed = (await shop.admin('GET', 'test-sales')).body
-  check('the test ticket and its pending change are listed', listed.tickets === 1 && listed.order_count === 2, JSON.stringify(listed))
+  check('the test tickets and the pending change are listed', listed.tickets === 2 && listed.order_count === 3, JSON.stringify(listed))
   await shop.admin('PUT', 'connections/sandbox', { values: { enabled: 'false' } })
   const statuses = [await shop.status(test), await shop.status(pending), await shop.status(real)].join()
   check('going live ends them, and not the real ticket', statuses === 'REFUNDED,CANCELLED,TICKETED', statuses)
   const { tickets } = (await shop.admin('GET', `departures/${real.tickets[0].departure_id}/boarding`)).body
   check('which alone is on the boarding list', tickets.map((each) => each.ticket_id).join() === real.tickets[0].ticket_id)
-  await checkFigures(check, shop, 'and in the figures', 1)
+  await checkFigures(check, shop, 'and the figures stay', 2)
 
   const held = await shop.hold()
   check('an order cannot be paid through the sandbox', (await shop.pay(held, 'sandbox')).body.code === 'unsupported_payment_method')
@@ -158,7 +157,7 @@ export async function drill(check) {
     })
     await serve('data', ['--sandbox', 'staging', '--proxy', '127.0.0.1'], async (shop) => {
       check('a staging server takes test money from anyone', (await shop.buy('sandbox')).status === 'TICKETED')
-      await checkFigures(check, shop, 'and counts it', 3)
+      await checkFigures(check, shop, 'and counts it', 4)
     })
 
     const feed = join(folder, 'without-fares')
