@@ -73,6 +73,7 @@ set(extended_suites
   "console/product-reports          back_office/reports"
   "console/products                 drill/products"
   "console/reports                  drill/reports"
+  "console/test-mode                drill/sandbox console/defaults"
   "console/reseller                 drill/resellers walk"
   "console/rural-road               console/driver server/api walk"
   "console/settings                 drill/pricing"
