@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
+import { Clock, day as oneDay, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Client, day, departureOn, order } from './client.mjs'
 import { importLine, newFolder, removeFolder, run, Server, writeLine } from './server.mjs'
 
@@ -119,6 +120,13 @@ async function behindProxy(check, shop) {
   return held
 }
 
+// Three real tickets and a test ticket have been travelled with.
+async function checkPastLoad(check, shop) {
+  const tickets = async () => (await shop.admin('GET', `reports/segment-load?from=${day(0)}&until=${day(11)}`)).body.totals.tickets
+  const isLeftOut = await until('the orders to settle', async () => (await tickets()) === 3, { seconds: 30 }).catch(() => false)
+  check('the load of past departures leaves test tickets out', isLeftOut, `${await tickets()} tickets`)
+}
+
 async function withAssumedFares(check, shop) {
   await shop.admin('PUT', 'balances/buyer', { balance: 1_000_000, was: 0 })
   const held = await shop.hold()
@@ -131,8 +139,9 @@ async function withAssumedFares(check, shop) {
 
 export async function drill(check) {
   const folder = newFolder('sandbox')
-  async function serve(data, flags, steps) {
+  async function serve(data, flags, steps, clock) {
     const server = new Server(join(folder, data), ...flags)
+    server.env = clock?.environment()
     let shop
     try {
       shop = await shopOf(server)
@@ -140,6 +149,7 @@ export async function drill(check) {
     } finally {
       shop?.client.close()
       if (server.process) await server.stop()
+      if (clock) removeClockFiles(server.process?.pid)
     }
   }
   try {
@@ -159,6 +169,7 @@ export async function drill(check) {
       check('a staging server takes test money from anyone', (await shop.buy('sandbox')).status === 'TICKETED')
       await checkFigures(check, shop, 'and counts it', 4)
     })
+    await serve('data', [], (shop) => checkPastLoad(check, shop), new Clock(Date.now() + 12 * oneDay))
 
     const feed = join(folder, 'without-fares')
     writeLine(feed, { seats: 100 })

@@ -4,7 +4,7 @@ namespace chepiao {
 namespace {
 
 void visit_board_order(auto& order, auto& codec) {
-  codec.fields(order.is_paid, order.borrows_places, order.gives_back);
+  codec.fields(order.is_paid, order.is_test, order.borrows_places, order.gives_back);
   for (auto& t : codec.length(order.tickets)) {
     codec.fields(t.departure.service, t.departure.day.days, t.place_class, t.place, t.from, t.to,
                  t.is_gone);

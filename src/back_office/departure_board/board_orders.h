@@ -27,6 +27,7 @@ struct board_order {
   };
 
   bool is_paid = false;
+  bool is_test = false;
   bool borrows_places = false;  // a change of extras: until it is paid, its tickets do not count
   std::vector<ticket> tickets{};
   std::vector<std::uint8_t> gives_back{};  // of a change: tickets of the old order

@@ -12,6 +12,7 @@
 #include "back_office/departure_board/departure_rows.h"
 #include "back_office/departure_board/former_ids.h"
 #include "back_office/departure_board/unopened_departures.h"
+#include "back_office/reporting/test_orders.h"
 #include "catalog/timetable/position.h"
 #include "platform/db/values.h"
 
@@ -22,8 +23,9 @@ namespace {
 // counts are always the sum over the orders.
 class departure_fold final : public reporting_fold {
  public:
-  explicit departure_fold(sql::connection& db)
+  departure_fold(sql::connection& db, bool counts_test_orders)
       : db_{db},
+        counts_test_orders_{counts_test_orders},
         add_service_{
             db.prepare("INSERT OR IGNORE INTO service_starts"
                        " VALUES (?, (SELECT since FROM service_starts WHERE service = -1))")},
@@ -173,7 +175,10 @@ class departure_fold final : public reporting_fold {
   }
 
   void on(order_reserved const& e) {
+    auto const* const old = e.replaces ? orders_.find(e.replaces->order) : nullptr;
+    auto const is_test = makes_test_order(e) || (old != nullptr && old->is_test);
     auto& order = orders_.add(e.order);
+    order.is_test = is_test;
     add_tickets(order, e.tickets);
     if (e.replaces) {
       order.gives_back = e.replaces->tickets;
@@ -192,7 +197,12 @@ class departure_fold final : public reporting_fold {
     change(e.order, [&](board_order& o) { add_wishes(o, e.wishes); });
   }
 
-  void on(payment_captured const& e) { mark_paid(e.order); }
+  void on(payment_captured const& e) {
+    mark_paid(e.order);
+    if (auto* const order = makes_test_order(e) ? orders_.find(e.order) : nullptr) {
+      order->is_test = true;
+    }
+  }
   void on(order_ticketed const& e) { mark_paid(e.order); }  // a change may need no payment
 
   void on(order_granted const& e) {
@@ -215,9 +225,11 @@ class departure_fold final : public reporting_fold {
     }
   }
 
-  // Their tickets stay in the counts: they were travelled with.
+  // Real tickets stay in the counts: they were travelled with.
   void on(orders_settled const& e) {
     for (auto const id : e.orders) {
+      auto* const order = counts_test_orders_ ? nullptr : orders_.find(id);
+      if (order != nullptr && order->is_test) count(*order, -1);
       orders_.erase(id);
     }
   }
@@ -343,6 +355,7 @@ class departure_fold final : public reporting_fold {
   }
 
   sql::connection& db_;
+  bool const counts_test_orders_;
   sql::statement add_service_;
   departure_rows rows_;
   board_orders orders_;
@@ -351,10 +364,13 @@ class departure_fold final : public reporting_fold {
 
 }  // namespace
 
-fold_definition departure_fold_definition() {
-  return {.schema = std::string{departure_tables()} + board_orders::schema() + kServiceStartsTable +
-                    std::string{former_ids_table()},
-          .make = [](sql::connection& db) { return std::make_unique<departure_fold>(db); }};
+fold_definition departure_fold_definition(bool counts_test_orders) {
+  auto const inputs = std::string{counts_test_orders ? "-- With" : "-- Without"} + " test orders\n";
+  return {.schema = inputs + std::string{departure_tables()} + board_orders::schema() +
+                    kServiceStartsTable + std::string{former_ids_table()},
+          .make = [counts_test_orders](sql::connection& db) {
+            return std::make_unique<departure_fold>(db, counts_test_orders);
+          }};
 }
 
 }  // namespace chepiao

@@ -354,9 +354,9 @@ constexpr auto kReminderTable = R"sql(
 CREATE TABLE reminded_until (id INTEGER PRIMARY KEY, at INTEGER NOT NULL) STRICT;
 )sql";
 
-// One row from the start of test mode until its sales have been ended.
-constexpr auto kTestModeTable = R"sql(
-CREATE TABLE test_mode (id INTEGER PRIMARY KEY) STRICT;
+// One row while the shop is live and its test sales have been ended.
+constexpr auto kWentLiveTable = R"sql(
+CREATE TABLE went_live (id INTEGER PRIMARY KEY) STRICT;
 )sql";
 
 }  // namespace
@@ -388,7 +388,7 @@ store_definition back_office_store() {
                      {16, kTranslationTable},
                      {17, kLargeCorrectionColumn},
                      {18, kReminderTable},
-                     {19, kTestModeTable}},
+                     {19, kWentLiveTable}},
       .additive_migrations = {{3, 19},
                               {9, 19},
                               {11, 19},
@@ -428,7 +428,7 @@ store_definition back_office_store() {
           {"one row for each change of settings by staff", {"settings_history"}},
           {"at most one row for each language and built-in text",
            {"rewordings", "shop_languages", "wording_revision"}},
-          {"one row", {"reminded_until", "test_mode"}},
+          {"one row", {"reminded_until", "went_live"}},
           {"at most 10,000 rows for each language", {"translations"}},
           {"those of single days are deleted after a year", {"driver_assignments"}},
           {"those of past days are deleted at the next assignment", {"former_drivers"}},

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "back_office/accounting/posting_fold.h"
+#include "back_office/reporting/test_orders.h"
 #include "back_office/reports/day_sums.h"
 #include "back_office/reports/group_names.h"
 #include "back_office/reports/journey_sums.h"
@@ -165,9 +166,7 @@ class sales_sums final : public reporting_fold {
     order.channel = e.channel;
     order.tickets = ticket_states(e.tickets);
     order.replaces = e.replaces;
-    for (auto const& each : e.tickets) {
-      mark_test(order, each.offer->pass && each.offer->pass->is_test);
-    }
+    mark_test(order, makes_test_order(e));
     if (auto const* const old = e.replaces ? orders_.find(e.replaces->order) : nullptr) {
       order.booking = old->booking == order_id{} ? e.replaces->order : old->booking;
     }
@@ -211,8 +210,7 @@ class sales_sums final : public reporting_fold {
       if (order->method != kAgencyPrepaid && order->method != kOnAccount) {
         order->method = e.shown_method();
       }
-      mark_test(*order,
-                e.is_test || (e.method == payment_method::sandbox && e.amount > minor_units{}));
+      mark_test(*order, makes_test_order(e));
       if (order->method == payment_method::counter && not_in_cash_ > e.amount - not_in_cash_) {
         order->method = kCounterTenders;
       }

@@ -53,25 +53,25 @@ result<void> end_listed_test_sales(api::request_context const& c) {
 void enter_mode_of(api::payment_counter::offer const& offer,
                    pipeline& sales,
                    back_office_db& records) {
-  auto const was_test = records.read(
-      [](sql::connection& db) { return db.prepare("SELECT 1 FROM test_mode").step(); });
+  auto const was_live = records.read(
+      [](sql::connection& db) { return db.prepare("SELECT 1 FROM went_live").step(); });
   auto const store = [&](char const* statement) {
     records.write([&](sql::connection& db) { run_once(db, statement); });
   };
   if (offer.is_test()) {
-    if (!was_test) store("INSERT INTO test_mode VALUES (1)");
+    if (was_live) store("DELETE FROM went_live");
     sales.take_test_money(offer.is_staging ? test_money::mixed : test_money::apart);
     return;
   }
   sales.take_test_money(test_money::refused);
-  if (!was_test) return;
+  if (was_live) return;
   if (auto const ended = sales::end_test_sales(sales); !ended) {
     spdlog::error("the shop is live, but test sales remain ({}); end them under Go live",
                   row_of(ended.error().code).wire_code);
     return;
   }
-  store("DELETE FROM test_mode");
-  spdlog::info("the shop is live, and its test sales have been ended");
+  store("INSERT INTO went_live VALUES (1)");
+  spdlog::info("the shop is live, and has no test sales any more");
 }
 
 void add_test_mode_endpoints(api::endpoint_table& table, live_value<std::string> site) {

@@ -25,8 +25,8 @@ reporting_stores::reporting_stores(std::filesystem::path const& data_folder,
       index{{.file = data_folder / kReportingFile,
              .commit_interval = seconds{4},
              .lag_limit = seconds{60}},
-            {order_index_fold(), departure_fold_definition(), waitlist_total_fold(),
-             failed_payments_fold()},
+            {order_index_fold(), departure_fold_definition(counts_test_orders),
+             waitlist_total_fold(), failed_payments_fold()},
             [&log](std::uint64_t seq) { return log.find(seq); }} {}
 
 void reporting_stores::start(journal_source const& source) {

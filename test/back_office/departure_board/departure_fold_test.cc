@@ -189,7 +189,7 @@ class departure_board : public testing::Test {
   test::desk d{world};
   test::seeded_rng random{24};
   sql::connection db{":memory:"};
-  fold_definition definition = departure_fold_definition();
+  fold_definition definition = departure_fold_definition(true);
   std::unique_ptr<reporting_fold> current;
   std::size_t folded = 0;
   std::vector<order_id> orders;

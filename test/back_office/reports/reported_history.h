@@ -68,7 +68,7 @@ class reported_history {
     store = std::make_unique<reporting_store>(
         reporting_options{.file = folder.path() / "reporting.db",
                           .commit_interval = milliseconds{200}},
-        std::vector{departure_fold_definition(), cash_fold_definition(),
+        std::vector{departure_fold_definition(true), cash_fold_definition(),
                     reports::sales_fold(catalog, basis(), true)},
         [this](std::uint64_t seq) { return log_.find(seq); });
     store->start({.end =
