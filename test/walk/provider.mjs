@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs'
 import http from 'node:http'
 import { join } from 'node:path'
 
-const secret = 'k'.repeat(32)
+export const secret = 'k'.repeat(32)
 
 const returnedOf = ({ refunds }) => [...refunds.values()].reduce((total, refund) => total + refund.amount, 0)
 

@@ -21,3 +21,12 @@ export async function delayTrain(person, { train, date, minutes }) {
   await dialog.waitFor({ state: 'detached' })
   await visible(page.getByRole('main').getByText(new RegExp(`^\\s*${t('journey.late', { delay: '\\d.*' })}\\s*$`)))
 }
+
+// Cancels a departure with the dialog's defaults.
+export async function cancelDeparture({ page, t, goto, button }, id) {
+  await goto(`/departures/${id}`)
+  await button(t('c.departures.more')).click()
+  await page.getByRole('menuitem', { name: t('c.departures.change.cancel.title') }).click()
+  await button(t('c.departures.change.cancel.confirm'), page.getByRole('dialog')).click()
+  await visible(page.getByRole('main').getByText(t('c.departures.board.states.cancelled'), { exact: true }))
+}
