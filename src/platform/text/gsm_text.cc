@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include <unicode/translit.h>
+#include <unicode/uchar.h>
 
 #include "platform/text/utf8.h"
 
@@ -18,7 +19,8 @@ bool is_gsm_character(char32_t c) {
 }
 
 std::optional<std::string> ascii_spelling(char32_t c) {
-  // ICU has other ideas for these two.
+  // The transliterator lacks the narrow space of French, and has other ideas for the two marks.
+  if (u_isUWhiteSpace(static_cast<UChar32>(c)) != 0) return " ";
   if (c == U'·') return "-";
   if (c == U'„') return "\"";
   thread_local auto const latin = [] {
