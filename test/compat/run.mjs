@@ -17,13 +17,14 @@ import * as products from './checks/products.mjs'
 import * as recovery from './checks/recovery.mjs'
 import * as reports from './checks/reports.mjs'
 import * as stores from './checks/stores.mjs'
+import * as testSales from './checks/test-sales.mjs'
 import * as usage from './checks/usage.mjs'
 import { Fixture } from './lib/fixture.mjs'
 import { dumpFile } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const modules = onPostgres ? [postgres] : [clients, accounting, archive, customers, events, operations, orders, products, recovery, reports, stores, usage, names]
+const modules = onPostgres ? [postgres] : [clients, accounting, archive, customers, events, operations, orders, products, recovery, reports, stores, testSales, usage, names]
 const scenarios = modules.flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15

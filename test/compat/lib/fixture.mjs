@@ -27,9 +27,10 @@ export class Fixture {
   }
 
   // Without --callback-network the server refuses the loopback addresses that are stored for callbacks and push messages.
-  async serve(data = this.unpack('server'), flags = []) {
+  // Most recorded sales were tests, and the recorded reports count them, as only a staging server now does.
+  async serve(data = this.unpack('server'), flags = [], sandbox = 'staging') {
     this.mail = await new MailServer(() => 250).start()
-    return this.start(new Server(this.clock, data, [...this.mail.flags(), ...flags]))
+    return this.start(new Server(this.clock, data, [...this.mail.flags(), '--sandbox', sandbox, ...flags]))
   }
 
   // The folder's settings are pointed at `server` and at a new receiver for its notifications.
