@@ -93,6 +93,7 @@ set(extended_suites
   "shop/return-trip                 drill/lowest-fares"
   "shop/translations                drill/translations shop/family"
   "shop/trips                       drill/trips"
+  "shop/reach                       drill/reach"
   "shop/watch-job                   drill/watch-jobs drill/newcomer"
   "shop/watch-party                 retail/watch server/api"
   "watch/nodes                      drill/watch-nodes"

@@ -141,7 +141,7 @@ async function checkTimelines(check, { must, boss, departures, paid, changed, ch
   check('with their details', isDeepStrictEqual([first[2].amount, first[2].reason, first[2].ticket_ids, first.at(-1).delay_seconds], [paid.tickets[1].price, 'strike', [paid.tickets[1].ticket_id], 2700]), JSON.stringify(first))
   const [old, next] = [await timeline(changed), await timeline(change)]
   check('the two orders of a change name each other', old.at(-1).other_order.reference === change.reference && next.at(-1).other_order.reference === changed.reference, `${summary(old)} / ${summary(next)}`)
-  check('cash names who took it', summary(await timeline(cash)) === 'held paid:boss')
+  check('cash names who took it', summary(await timeline(cash)) === 'held paid:boss confirmation_resent:boss')
 
   const leg = (n) => ({ departure_id: departures[n], from: 'S0', to: 'S1', class: 'second' })
   const sold = await must(boss('POST', '/admin/counter/orders', { legs: [leg(1)], passengers: [traveller(4), traveller(5)] }))
