@@ -111,6 +111,13 @@ async function news(shop) {
   const latin = Object.values(readers).slice(1).flatMap(shop.sms.to).map(({ text }) => text).join('')
   shop.same('only Chinese is sent as Unicode', latin.match(/[^ -~£¥èéùìòÇØøÅåÆæßÉ¤¡ÄÖÑÜ§¿äöñüà€]/g), null)
 
+  const [changer, journey] = [shop.newNumber(), await shop.route(12, 'K1', 'K11')]
+  await shop.buyFor(await shop.phoneGuest(changer), journey)
+  await shop.sms.message(changer, 1)
+  await shop.announce(journey[0], 'delay', { minutes: 70 })
+  const missed = (await shop.sms.message(changer, 2)).text
+  shop.check('a missed connection comes with the delay that causes it', /miss your connection.*K1: About 1 h 10 min late, leaves 08:10.*K11/.test(missed), missed)
+
   await shop.connect('aliyun')
   const [chinese] = await after(delay(135), "Aliyun's variables keep the departure's time", '11:40 K3')
   shop.check('and a Chinese one is whole', /晚点约2小时15分钟，预计13:55发车 \| \d+月\d+日11:40 K3 海港 – 磨坊$/.test(chinese), chinese)

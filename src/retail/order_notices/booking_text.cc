@@ -8,6 +8,7 @@
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/command/expected_times.h"
+#include "sales/journeys/leg_title.h"
 #include "sales/live_catalog/offset_at.h"
 
 // The text message about a booking. It is all that its reader may get, so it has the figures, and
@@ -17,6 +18,7 @@ namespace chepiao::booking_mail {
 namespace {
 
 constexpr auto kTextedSeatsMax = std::size_t{6};
+constexpr auto kTextedTrainsMax = std::size_t{3};
 
 bool has_news_of(draft const& d, letter_kind kind, ticket_route const& route) {
   return std::ranges::count(trains_in(d.update, kind), route.current(), &ticket_route::current) > 0;
@@ -69,27 +71,31 @@ std::string new_seats_text(draft const& d, leg_facts const& leg) {
   return seats.size() > kTextedSeatsMax ? "" : local_list(seats, d.in);
 }
 
-std::vector<std::string> figures_of(draft const& d, ticket_route const& route) {
+// What has changed about one train. `is_named` if it is the one that the headline is about.
+std::vector<std::string> figures_of(draft const& d, ticket_route const& route, bool is_named) {
   auto const& first = d.update.news.front();
   auto const& leg = route.current();
   auto const& status = route.status;
-  auto const is_to_board = first.is_sale() || first.job || first.is_swap ||
-                           first.kind == letter_kind::departure_reminder ||
-                           first.kind == letter_kind::running_again;
-  auto const is_retimed = first.kind == letter_kind::schedule_changed && !first.is_swap;
+  auto const is_to_board = is_named && (first.is_sale() || first.job || first.is_swap ||
+                                        first.kind == letter_kind::departure_reminder ||
+                                        first.kind == letter_kind::running_again);
+  auto const is_retimed = !first.is_swap && has_news_of(d, letter_kind::schedule_changed, route);
+  // A delay that is too small to be news itself can still break a connection.
+  auto const is_late_feeder = first.kind == letter_kind::connection_missed &&
+                              first.departure == leg.departure && status.arrival_delay > seconds{0};
   auto const has_new_platform = has_news_of(d, letter_kind::platform_changed, route);
   auto const platform = [&](std::string const& name) {
     return d.on(leg)("email.itinerary.platform", {{"platform", name}});
   };
   auto out = std::vector<std::string>{};
-  if (first.job) {
+  if (first.job && is_named) {
     auto const until = d.update.order(first.order).expires_at;
     out.push_back(d.say(
         "sms.pay_by", {{"time", short_time(until, offset_at(d.schedule, leg.from, until), d.in)}}));
   }
   if (is_retimed) out.push_back(new_times_text(d, leg));
   out.push_back(new_seats_text(d, leg));
-  if (has_news_of(d, letter_kind::train_delayed, route) ||
+  if (has_news_of(d, letter_kind::train_delayed, route) || is_late_feeder ||
       ((is_to_board || is_retimed) && status.departure_shift() != seconds{0})) {
     out.push_back(expected_time_text(d, route));
   }
@@ -103,19 +109,38 @@ std::vector<std::string> figures_of(draft const& d, ticket_route const& route) {
   return out;
 }
 
+std::string as_sentences(draft const& d, std::vector<std::string> const& parts) {
+  return fmt::format("{}", fmt::join(parts, d.in == language::zh ? "，" : ". "));
+}
+
+// Such as the late train that is the cause of a missed connection.
+void add_other_trains(draft const& d, leg_facts const& named, std::vector<std::string>& parts) {
+  auto told = std::vector{named};
+  for (auto const& journey : d.update.booking.journeys) {
+    for (auto const& each : journey.legs) {
+      auto const& leg = each.route.current();
+      if (told.size() == kTextedTrainsMax || std::ranges::count(told, leg) > 0) continue;
+      auto const figures = figures_of(d, each.route, false);
+      if (figures.empty()) continue;
+      told.push_back(leg);
+      parts.push_back(d.say("sms.other_service", {{"service", leg_title(d.schedule, leg)},
+                                                  {"news", as_sentences(d, figures)}}));
+    }
+  }
+}
+
 }  // namespace
 
 void write_as_text(outbound::letter& message, draft const& d, std::string const& link) {
   auto const& first = d.update.news.front();
   auto const named = trains_in(d.update, first.kind);
-  auto parts = named.empty() ? std::vector<std::string>{} : figures_of(d, named.front());
+  auto parts = named.empty() ? std::vector<std::string>{} : figures_of(d, named.front(), true);
   // The figures of a delay need no heading.
   if (parts.empty() || first.kind != letter_kind::train_delayed) {
     parts.insert(parts.begin(), headline_for(d, first).subject);
   }
-  auto values =
-      text_map{{"news", fmt::format("{}", fmt::join(parts, d.in == language::zh ? "，" : ". "))},
-               {"reference", d.reference()}};
+  if (!named.empty()) add_other_trains(d, named.front().current(), parts);
+  auto values = text_map{{"news", as_sentences(d, parts)}, {"reference", d.reference()}};
   message.facts[outbound::kHeadlineFact] = values["news"];
   if (!named.empty()) {
     auto const journey = short_journey(d.schedule, named.front().current(), d.in);
