@@ -67,18 +67,18 @@ async function namesakes(check, operator) {
     const { status, body: { code, field } = {} } = await operator.agency.client.call('PUT', `/api/v1/admin/${path}`, { body, token: operator.tokens.head, headers: { 'if-none-match': '*' } })
     return status < 300 ? 'added' : `${code} ${field}`
   }
-  await operator.addKiosk('harbour', { company: 'Harbour Kiosk', commission_rate: 750, credit_limit: 5000 })
+  await operator.addKiosk('ferry', { company: 'Ferry Kiosk', commission_rate: 750, credit_limit: 5000 })
   const termsOf = async (name) => (await operator.must('head', 'GET', 'admin/resellers')).resellers.filter(({ user }) => user === name)
     .map((each) => [each.company, each.commission_rate, each.credit_limit.amount]).join()
-  const again = [await add('resellers/harbour', { company: 'Other', commission_rate: 0, credit_limit: 0 }), await add('resellers/harbour', { password, commission_rate: 0 })]
-  check('adding a reseller again changes nothing', /^already_exists username,username_taken/.test(again) && (await termsOf('harbour')) === 'Harbour Kiosk,750,5000', again.join())
+  const again = [await add('resellers/ferry', { company: 'Other', commission_rate: 0, credit_limit: 0 }), await add('resellers/ferry', { password, commission_rate: 0 })]
+  check('adding a reseller again changes nothing', /^already_exists username,username_taken/.test(again) && (await termsOf('ferry')) === 'Ferry Kiosk,750,5000', again.join())
 
-  await operator.must('head', 'POST', 'admin/agency/members', { username: 'hotel', password })
-  await operator.must('head', 'PUT', 'admin/agency/members/hotel', { credit: '30' })
-  await operator.must('head', 'PUT', 'admin/agency/members/hotel/contact', { company: 'Hotel' })
+  await operator.must('head', 'POST', 'admin/agency/members', { username: 'inn', password })
+  await operator.must('head', 'PUT', 'admin/agency/members/inn', { credit: '30' })
+  await operator.must('head', 'PUT', 'admin/agency/members/inn/contact', { company: 'Inn' })
   const tries = []
-  for (const more of [{ company: 'Other' }, { credit_limit: 0 }, {}]) tries.push(await add('resellers/hotel', { commission_rate: 100, ...more }))
-  check('an agency user who becomes one keeps company and credit', tries.join() === 'invalid_field company,invalid_field credit_limit,added' && (await termsOf('hotel')) === 'Hotel,100,3000', tries.join())
+  for (const more of [{ company: 'Other' }, { credit_limit: 0 }, {}]) tries.push(await add('resellers/inn', { commission_rate: 100, ...more }))
+  check('an agency user who becomes one keeps company and credit', tries.join() === 'invalid_field company,invalid_field credit_limit,added' && (await termsOf('inn')) === 'Inn,100,3000', tries.join())
 
   const others = [['roles/night', { title: 'Night', permissions: [] }, 'name'], ['clients/gate', { title: 'Gate' }, 'name'],
     ['agency/offices/PEK777', { name: 'Air', kind: 'air' }, 'number'], ['agency/branches', { scope: '/east', name: 'East' }, 'scope']]
