@@ -222,6 +222,18 @@ async function creditIsSetOff(check, operator, inbox, school) {
   check('the next invoice asks only for what the credit leaves', total.amount === price && open.amount === price / 2 && /Amount due: \D*100\.00/.test(text), text)
 }
 
+async function billInChina(check, operator, inbox, school) {
+  await operator.must('head', 'PATCH', 'admin/catalog/settings', { values: { country: 'CN' } })
+  await operator.must('head', 'PUT', school.path, { ...terms, buyer: { ...terms.buyer, language: 'zh' }, email: 'china@school.example' })
+  await school.sell(3)
+  await operator.restart(() => operator.clock.advance(31 * day))
+  const [{ number }] = await school.issue()
+  const { subject, text, files: attached } = await inbox.email('china@school.example', 1)
+  check('in China its email calls it a bill, and says that it is no 发票', subject.includes('账单') && text.includes('不是发票。如需发票') && text.split('发票').length === 3, subject + text)
+  const missing = missingTexts(attached[`${number}.pdf`], ['账单 Bill', '本单据不是发票'])
+  check('and so does its PDF', missing.length === 0, missing.join())
+}
+
 export async function drill(check) {
   const inbox = await new Inbox().start()
   const operator = new Operator(inbox)
@@ -249,6 +261,7 @@ export async function drill(check) {
     await payments(check, school, await creditNote(check, operator, school, issued))
     await lateCompensation(check, operator, school, sold)
     await creditIsSetOff(check, operator, inbox, school)
+    await billInChina(check, operator, inbox, school)
     await operator.stop()
     const { clean, out } = operator.server.verify()
     check('the journals verify', clean, out)
