@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "platform/db/values.h"
+#include "sales/event/money_source.h"
 
 namespace chepiao::reports {
 namespace {
@@ -14,9 +15,10 @@ sales_key sales_key_of(payment_terms const& payment) {
 
 }  // namespace
 
-payment_sums::payment_sums(sql::connection& db, day_sums& days)
+payment_sums::payment_sums(sql::connection& db, day_sums& days, test_money_sums& test_money)
     : db_{db},
       days_{days},
+      test_money_{test_money},
       payments_{db},
       provider_days_{db, "report_provider_days", {"taken", "paid_out"}} {}
 
@@ -30,6 +32,16 @@ bool payment_sums::is_counted(payment_id id) {
   return !fill(row, to_text(id)).step();
 }
 
+void payment_sums::add_paid_out(payment_terms const& payment,
+                                std::int64_t amount,
+                                event_time const& when) {
+  if (is_counted(payment.id)) {
+    provider_days_.add({payment.money, when.day.days, payment.method}, {0, amount});
+  } else {
+    test_money_.add(payment.money, when.day, source_of(payment.method), amount);
+  }
+}
+
 void payment_sums::apply(payment_begun const& e, event_time const&) {
   payments_.put({e.payment, e.order, e.method, e.money, e.amount});
 }
@@ -37,8 +49,12 @@ void payment_sums::apply(payment_begun const& e, event_time const&) {
 void payment_sums::apply(payment_received const& e, event_time const& when) {
   payments_.release(e.payment);
   auto const payment = provider_payment(e.payment);
-  if (!payment || e.payment == last_left_out_) {
+  if (!payment) {
     return;
+  }
+  if (e.payment == last_left_out_) {
+    return test_money_.add(payment->money, when.day, source_of(payment->method),
+                           -count(payment->amount));
   }
   provider_days_.add({payment->money, when.day.days, payment->method}, {count(payment->amount), 0});
   // An excess, too, is taken and given back without being a sale.
@@ -50,9 +66,8 @@ void payment_sums::apply(payment_received const& e, event_time const& when) {
 void payment_sums::apply(payout_settled const& e, event_time const& when) {
   last_change_ = {};
   auto const payment = provider_payment(e.payment);
-  if (payment && !e.outside_provider && is_counted(e.payment)) {
-    provider_days_.add({payment->money, when.day.days, payment->method},
-                       {0, count(e.amount - e.covered)});
+  if (payment && !e.outside_provider) {
+    add_paid_out(*payment, count(e.amount - e.covered), when);
   }
   if (payment && e.covered > minor_units{}) {
     update_loss(*payment, count(e.covered), when);
@@ -72,10 +87,7 @@ void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
            what.reference, is_withdrawn ? what.amount : minor_units{},
            is_completed ? what.amount : minor_units{});
   if (auto const payment = provider_payment(e.payment)) {
-    if (e.reopens && is_counted(e.payment)) {
-      provider_days_.add({payment->money, when.day.days, payment->method},
-                         {0, -count(what.amount)});
-    }
+    if (e.reopens) add_paid_out(*payment, -count(what.amount), when);
     update_loss(*payment, 0, when);
   }
 }

@@ -7,6 +7,7 @@
 #include "back_office/reporting/payment_table.h"
 #include "back_office/reporting/sum_table.h"
 #include "back_office/reports/day_sums.h"
+#include "back_office/reports/test_money_sums.h"
 #include "platform/db/sql.h"
 #include "sales/event/event.h"
 
@@ -41,7 +42,7 @@ CREATE TABLE report_reversals (
 // payment stays here when it leaves the engine.
 class payment_sums {
  public:
-  payment_sums(sql::connection&, day_sums&);
+  payment_sums(sql::connection&, day_sums&, test_money_sums&);
 
   // Before it is received: a payment in a provider's test mode, which the sums do not count.
   void leave_out(payment_id);
@@ -59,10 +60,12 @@ class payment_sums {
  private:
   std::optional<payment_terms> provider_payment(payment_id);
   bool is_counted(payment_id);
+  void add_paid_out(payment_terms const&, std::int64_t amount, event_time const&);
   void update_loss(payment_terms const&, std::int64_t newly_covered, event_time const&);
 
   sql::connection& db_;
   day_sums& days_;
+  test_money_sums& test_money_;
   payment_table payments_;
   sum_table<2, currency, std::int32_t, payment_method> provider_days_;
   accounting::reversal_change last_change_;

@@ -15,6 +15,7 @@
 #include "back_office/reports/payment_sums.h"
 #include "back_office/reports/product_sums.h"
 #include "back_office/reports/staff_sums.h"
+#include "back_office/reports/test_money_sums.h"
 #include "back_office/reports/voucher_sums.h"
 #include "back_office/reports/waitlist_sums.h"
 #include "sales/event/agency_payment.h"
@@ -61,7 +62,8 @@ class sales_sums final : public reporting_fold {
         days_{db},
         journeys_{db},
         waitlist_{db, journeys_},
-        payments_{db, days_},
+        test_money_{db},
+        payments_{db, days_, test_money_},
         products_{db},
         vouchers_{db},
         staff_{db, orders_},
@@ -98,6 +100,7 @@ class sales_sums final : public reporting_fold {
     products_.flush();
     vouchers_.flush();
     staff_.flush();
+    test_money_.flush();
     postings_.flush();
   }
 
@@ -118,7 +121,8 @@ class sales_sums final : public reporting_fold {
     for (auto const& each : entry.events) {
       if (auto const* const payment = std::get_if<payment_received>(&each)) received = payment;
       auto const* const capture = std::get_if<payment_captured>(&each);
-      if (received != nullptr && capture != nullptr && capture->is_test) {
+      if (received != nullptr && capture != nullptr && capture->is_test &&
+          is_provider(capture->method)) {
         payments_.leave_out(received->payment);
       }
     }
@@ -291,9 +295,9 @@ class sales_sums final : public reporting_fold {
       auto const place_class =
           order->tickets.empty() ? kNoGroup : std::to_underlying(order->tickets[0].place_class);
       auto const key = key_of(*order, place_class, std::to_underlying(e.cause));
-      if (!order->is_left_out) {
-        days_.add(now_, key, {.refunded = count(e.amount), .refund_fees = -count(e.amount)});
-      }
+      auto const amounts =
+          day_amounts{.refunded = count(e.amount), .refund_fees = -count(e.amount)};
+      order->is_left_out ? leave_out(*order, amounts) : days_.add(now_, key, amounts);
       pay_back(*order, e.amount, e.refunded_to, e.voucher);
     }
   }
@@ -310,7 +314,10 @@ class sales_sums final : public reporting_fold {
     auto* const order = orders_.find(e.order);
     if (order == nullptr) return;
     for (auto const& [index, amount] : e.tickets) {
-      if (order->is_left_out) break;
+      if (order->is_left_out) {
+        leave_out(*order, {.refunded = count(amount)});
+        continue;
+      }
       auto& ticket = order->tickets.at(index);
       auto part = ticket.products;
       auto rest = count(amount);
@@ -390,12 +397,15 @@ class sales_sums final : public reporting_fold {
   }
 
   void move_voucher(voucher_id id, currency money, voucher_movement why, std::int64_t amount) {
-    if (counts_test_orders_ || !is_test_voucher(id)) vouchers_.add(money, now_.day, why, amount);
+    if (counts_test_orders_ || !is_test_voucher(id))
+      return vouchers_.add(money, now_.day, why, amount);
+    auto const lowers = why == voucher_movement::redeemed || why == voucher_movement::voided;
+    test_money_.add(money, now_.day, ledger_account::vouchers, lowers ? -amount : amount);
   }
   // For events that do not name the vouchers.
   void return_to_vouchers(order_state const& order, std::int64_t amount) {
-    if (!order.is_left_out)
-      vouchers_.add(order.money, now_.day, voucher_movement::returned, amount);
+    order.is_left_out ? test_money_.add(order.money, now_.day, ledger_account::vouchers, amount)
+                      : vouchers_.add(order.money, now_.day, voucher_movement::returned, amount);
   }
 
   // Returns the cause to report. The journal calls every refund that a buyer asks for `asked`, also
@@ -503,7 +513,7 @@ class sales_sums final : public reporting_fold {
             day_amounts const& amounts,
             int sign = 1,
             int cause = kNoGroup) {
-    if (order.is_left_out) return;
+    if (order.is_left_out) return leave_out(order, amounts);
     auto const key = key_of(order, std::to_underlying(ticket.place_class), cause);
     products_.add(now_.day, key, ticket.products, sign);
     days_.add(now_, key, amounts);
@@ -517,17 +527,27 @@ class sales_sums final : public reporting_fold {
                  day_amounts const& amounts,
                  int sign = 1,
                  int cause = kNoGroup) {
-    if (order.is_left_out) return;
+    auto const is_gift_card = order.card.lines.at(0).kind == sold_kind::gift_card;
+    if (order.is_left_out) {
+      return is_gift_card
+                 ? test_money_.add(order.money, now_.day, ledger_account::vouchers, sign * worth)
+                 : leave_out(order, amounts);
+    }
     auto const key = key_of(order, kNoGroup, cause);
     auto card = order.card;
     card.lines.at(0).amount = worth;
     products_.add(now_.day, key, card, sign);
-    if (card.lines.at(0).kind == sold_kind::gift_card) {
+    if (is_gift_card) {
       vouchers_.add(order.money, now_.day, voucher_movement::gift_cards, sign * worth);
     } else {
       days_.add(now_, key, amounts);
       journeys_.add_pass_sale(order.money, now_.day, amounts.revenue());
     }
+  }
+
+  void leave_out(order_state const& order, day_amounts const& amounts) {
+    test_money_.add(order.money, now_.day, ledger_account::revenue, amounts.revenue());
+    test_money_.add(order.money, now_.day, ledger_account::fees, amounts.fees());
   }
 
   static sales_key key_of(order_state const& order, int place_class, int cause) {
@@ -548,6 +568,7 @@ class sales_sums final : public reporting_fold {
   day_sums days_;
   journey_sums journeys_;
   waitlist_sums waitlist_;
+  test_money_sums test_money_;
   payment_sums payments_;
   product_sums products_;
   voucher_sums vouchers_;
@@ -564,7 +585,7 @@ fold_definition sales_fold(live_catalog const& catalog,
                       (counts_test_orders ? ", with" : ", without") + " test orders";
   return {.schema = inputs + kDaySumsSchema + order_states::schema() + kBreakdownSchema +
                     kJourneySchema + kWaitlistSchema + kPaymentSchema + payment_table::schema() +
-                    kProductSchema + kVoucherSchema + kStaffSchema +
+                    kProductSchema + kVoucherSchema + kStaffSchema + kTestMoneySchema +
                     accounting::posting_fold::schema(basis, catalog.current()->schedule()),
           .make = [&catalog, basis, counts_test_orders](sql::connection& db) {
             return std::make_unique<sales_sums>(db, catalog, basis, counts_test_orders);

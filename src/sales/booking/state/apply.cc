@@ -3,11 +3,11 @@
 #include <utility>
 
 #include "platform/base/check.h"
-#include "sales/booking/money/money_source.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/booking/state/book.h"
 #include "sales/booking/state/hashes.h"
 #include "sales/booking/state/order_states.h"
+#include "sales/event/money_source.h"
 
 // What happens to orders, their tickets and their money.
 

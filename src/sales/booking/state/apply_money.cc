@@ -1,7 +1,7 @@
 #include "platform/base/check.h"
 #include "sales/booking/money/closing.h"
-#include "sales/booking/money/money_source.h"
 #include "sales/booking/state/book.h"
+#include "sales/event/money_source.h"
 
 // What happens to money beside orders: payments by providers, payouts, balances.
 

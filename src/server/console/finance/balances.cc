@@ -10,6 +10,7 @@
 
 #include "back_office/counter/agency_fares.h"
 #include "back_office/reporting/reporting_store.h"
+#include "back_office/reports/test_money_sums.h"
 #include "contract/finance.h"
 #include "platform/base/await_result.h"
 #include "server/common/ledger_names.h"
@@ -97,12 +98,15 @@ void split_off_agency_funds(sql::connection& sums, day_closed& closed, day_close
 }
 
 // `days` are latest first.
-result<void> split_off_agency_funds(request_context const& c, std::vector<day_closed>& days) {
+result<void> regroup_balances(request_context const& c,
+                              std::vector<day_closed>& days,
+                              bool splits_agency_funds) {
   if (!c.sums.catch_up()) return refuse(c.sums.reason_for_lag());
   c.sums.read([&](sql::connection& db) {
     auto previous = day_closed{};
     for (auto& each : std::views::reverse(days)) {
-      split_off_agency_funds(db, each, previous);
+      reports::set_test_money_apart(db, each);
+      if (splits_agency_funds) split_off_agency_funds(db, each, previous);
       previous = each;
     }
   });
@@ -119,7 +123,7 @@ result<contract::ClosedDays> list_closed_days(request_context const& c,
   TRY(order_history(c).catch_up_to_show());
   auto found = c.orders.closed_days(query.cursor.value_or(kLastLedgerDay),
                                     query.limit.as<std::size_t>() + 1);
-  if (query.agency_funds) TRY(split_off_agency_funds(c, found));
+  TRY(regroup_balances(c, found, query.agency_funds));
   auto const convert = [&](day_closed const& closed) {
     auto out = contract::ClosedDaysDaysItem{.day = closed.day, .books = {}};
     for (auto const& line : closed.balances) {
