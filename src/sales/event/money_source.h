@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sales/booking/money/ledger.h"
-#include "sales/event/event.h"
+#include "sales/event/ledger_account.h"
+#include "sales/event/payment_row.h"
 
 namespace chepiao {
 

@@ -44,12 +44,16 @@ order_recalled facts_of(stored_booking const& booking,
                             .tickets = order.tickets,
                             .gone = order.refunded,
                             .fees = std::max(fees, minor_units{})};
-  // Reports count a change under the method of the booking's first order.
+  // Reports count a change under the method of the booking's first order, and know a test order by
+  // the sandbox. An order that cost nothing has no line.
+  out.method =
+      asked.channel == sales_channel::web ? payment_method::balance : payment_method::counter;
   for (auto const& line : booking.money) {
     if (line.what == money_move::paid && line.order == booking.orders.front().order) {
       out.method = line.method;
     }
   }
+  if (order.is_test) out.method = payment_method::sandbox;
   if (order.card && order.card->terms.kind == product_kind::pass) {
     out.pass = order.card->terms;
     out.fares = order.total - order.returned - fees;

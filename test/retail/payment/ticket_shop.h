@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sales/booking/money/money_source.h"
+#include "sales/event/money_source.h"
 #include "test/retail/payment/engine_till.h"
 #include "test/retail/payment/pay_world.h"
 #include "test/sales/engine/desk.h"
