@@ -52,6 +52,7 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          hold_opening_booking,
                                          hold_opening_pass,
                                          finish_opening,
+                                         end_test_order,
                                          follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,
