@@ -351,6 +351,7 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(reversal_recorded const& e) {
+    if (e.what.reason == kPaidByHand) return;  // the timeline has its payout
     log(e.payment, {.kind = timeline_kind_of(e.what), .amount = e.what.amount});
   }
 

@@ -185,6 +185,13 @@ CREATE TABLE voucher_requests (
 CREATE INDEX voucher_requests_by_end ON voucher_requests (until);
 )sql";
 
+constexpr auto kVoucherHandoverTable = R"sql(
+CREATE TABLE voucher_handovers (
+  voucher INTEGER PRIMARY KEY,
+  staff INTEGER NOT NULL,
+  at INTEGER NOT NULL) STRICT;
+)sql";
+
 constexpr auto kConnectionTable = R"sql(
 CREATE TABLE connections (
   section INTEGER PRIMARY KEY,
@@ -388,17 +395,19 @@ store_definition back_office_store() {
                      {16, kTranslationTable},
                      {17, kLargeCorrectionColumn},
                      {18, kReminderTable},
-                     {19, kWentLiveTable}},
-      .additive_migrations = {{3, 19},
-                              {9, 19},
-                              {11, 19},
-                              {12, 19},
-                              {13, 19},
-                              {14, 19},
-                              {15, 19},
-                              {16, 19},
-                              {17, 19},
-                              {18, 19}},
+                     {19, kWentLiveTable},
+                     {20, kVoucherHandoverTable}},
+      .additive_migrations = {{3, 20},
+                              {9, 20},
+                              {11, 20},
+                              {12, 20},
+                              {13, 20},
+                              {14, 20},
+                              {15, 20},
+                              {16, 20},
+                              {17, 20},
+                              {18, 20},
+                              {19, 20}},
       .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
       .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
                     {"connections", "settings", "'connections.settings'", "section"},
@@ -436,6 +445,7 @@ store_definition back_office_store() {
           {"a claim needs the terms and causes of its time",
            {"compensation_schemes", "delay_causes"}},
           {"those older than a week are deleted at the next review", {"reviewed_departures"}},
+          {"they stop a code from being shown twice", {"voucher_handovers"}},
           {"deleted with their message", {"message_bookings"}},
           {"deleted when they end", {"pending_erasures", "risk_exemptions", "voucher_requests"}},
           {"configuration",

@@ -45,7 +45,8 @@ record_reversal reversal_command(payment::brand by, payment::reversal_report con
   return {.method = method_of(by),
           .payment_reference = report.payment_reference,
           .money = report.money,
-          .what = report.what};
+          .what = report.what,
+          .payment = report.payment};
 }
 
 result<money_under_way> pipeline_till::ask(payment_id from, std::size_t max) {

@@ -73,7 +73,8 @@ reversal_summary check_reversals(
       recorded.push_back(describe_reversal(ours.payment, ours.money, ours.what));
     }
     if (auto const theirs = unmatched.extract(ours.what.reference);
-        theirs && theirs.mapped()->what.state != ours.what.state) {
+        theirs && theirs.mapped()->what.state != ours.what.state &&
+        ours.what.reason != kPaidByHand) {
       missing.push_back(describe_reversal(ours.payment, ours.money, theirs.mapped()->what));
     }
   });

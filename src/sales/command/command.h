@@ -300,6 +300,10 @@ struct record_reversal {
   // The voucher of the payment's booking as the order store has it, 0 if there is none. Without
   // it, a payment that has outlived its order is refused as unknown_payment, with the order's id.
   std::optional<voucher_id> stored_voucher{};
+  // Only the order store knows which payouts Alipay or WeChat Pay has sent, and so which were paid
+  // by hand. Without them, a payment with settled payouts is refused as unknown_payment.
+  std::optional<payment_id> payment{};
+  std::optional<std::vector<std::uint16_t>> sent_payouts{};
 };
 
 // Staff pays something in for an account, or out. Refusal: insufficient_balance.
@@ -470,7 +474,7 @@ struct cancel_departure {
   departure_id departure;
   std::vector<departure_id> replacements;  // at most kReplacementsMax
   bool keeps_tickets = false;
-  std::optional<stop_ref> at{};  // the last stop that it has reached; none: by its times
+  std::optional<stop_ref> at{};    // the last stop that it has reached; none: by its times
   std::vector<order_id> absent{};  // their passengers have not turned up, and get seats last
 };
 struct shorten_departure {

@@ -33,4 +33,8 @@ struct reversal {
   friend bool operator==(reversal const&, reversal const&) = default;
 };
 
+// The reason of an external refund with which staff paid a payout that they recorded as paid by
+// hand. That money is booked already, so the reversal is recorded as cancelled.
+inline constexpr auto kPaidByHand = "paid_by_hand";
+
 }  // namespace chepiao

@@ -65,6 +65,16 @@ std::optional<archive_entry> order_reader::find_archived(std::string_view refere
   return read_archive_entry(fill(archived_by_reference_, reference));
 }
 
+std::vector<std::uint16_t> order_reader::sent_payouts(payment_id payment) {
+  auto const key = key_of_payment(payment);
+  auto rows = db_.prepare("SELECT payout FROM provider_moves WHERE payment = ? AND payout > 0");
+  auto out = std::vector<std::uint16_t>{};
+  for (fill(rows, key); rows.step();) {
+    out.push_back(static_cast<std::uint16_t>(rows.integer(0)));
+  }
+  return out;
+}
+
 order_store::recall_state order_reader::find_recall(std::uint64_t request) {
   auto row = db_.prepare(
       "SELECT (SELECT max(number) FROM recalls), (SELECT digest FROM recalls WHERE request = ?)");

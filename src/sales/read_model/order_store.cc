@@ -134,6 +134,10 @@ std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::si
   return impl_->readers.with([&](order_reader& r) { return r.reversals(before, limit); });
 }
 
+std::vector<std::uint16_t> order_store::sent_payouts(payment_id payment) {
+  return impl_->readers.with([&](order_reader& r) { return r.sent_payouts(payment); });
+}
+
 std::optional<archive_entry> order_store::find_archived(payment_id id) {
   return impl_->readers.with([&](order_reader& r) { return r.find_archived(id); });
 }

@@ -52,7 +52,7 @@ struct stored_order {
   stored_funding funding{};  // only in a stored_booking
   ticket_amounts compensated{};
   std::vector<announced_delays> announced{};  // one for each ticket
-  ticket_mask was_fee_free{};             // bit i: ticket i, also if it is gone
+  ticket_mask was_fee_free{};                 // bit i: ticket i, also if it is gone
   bool is_opening = false;                    // as in order_view
 };
 
@@ -112,6 +112,8 @@ class order_store {
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
   // The order for which a payment was begun.
   std::optional<order_id> order_of_payment(payment_id);
+  // The numbers of its payouts that the provider has sent.
+  std::vector<std::uint16_t> sent_payouts(payment_id);
   // At most `limit` reversals numbered below `before`, latest change first.
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
   // What reversals have taken of the order's payments, open disputes included. Scans all reversals.

@@ -78,6 +78,9 @@ result<void> payment_archive::submit(record_reversal command) const {
   auto const ask_engine = [&] {
     return await_result<void>([&](auto next) { sales.submit_operation(command, std::move(next)); });
   };
+  if (auto const payment = command.payment) {
+    command.sent_payouts = TRY(read_current(*this, [&] { return orders.sent_payouts(*payment); }));
+  }
   auto done = ask_engine();
   if (auto const order = done ? std::nullopt : parse_order_id(done.error().field)) {
     command.stored_voucher =

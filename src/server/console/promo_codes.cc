@@ -96,14 +96,14 @@ bool is_more_generous(promo_terms const& next, promo_terms const& known) {
          is_later(next.last_travel_day, known.last_travel_day);
 }
 
-// What the uses that are left can cost. A percentage has no bound, because an order has none.
-staff_spending promo_cost(promo_terms const& terms, std::uint32_t uses) {
+// What a code can cost beyond so many uses. A percentage has no bound, because an order has none.
+staff_spending promo_cost(promo_terms const& terms, std::uint32_t uses = 0) {
   auto const left = terms.use_limit() - std::min(uses, terms.use_limit());
   auto const is_bounded = terms.percent_off == 0 && terms.max_uses > 0;
   return {.kind = limit_kind::goodwill,
           .amount = minor_units{is_bounded ? count(terms.amount_off) * left : 0},
           .repeatable_for = milliseconds{0},
-          .is_unlimited = !is_bounded && left > 0};
+          .is_unlimited = !is_bounded};
 }
 
 result<promo_code_view> promo_in_path(request_context const& c) {
@@ -131,7 +131,7 @@ result<contract::PromoCode> create_promo(request_context const& c,
   auto const submit = [&] { return submit_promo(c, command); };
   // The engine changes no code that exists.
   if (!TRY(fetch_promo_codes(c, command.code)).empty()) return submit();
-  return within_limit(c, promo_cost(command.terms, 0), submit);
+  return within_limit(c, promo_cost(command.terms), submit);
 }
 
 // A code that is switched off costs nothing until it is switched on.
@@ -142,9 +142,13 @@ result<contract::PromoCode> edit_promo(request_context const& c, contract::Promo
   if (!known.definition.enabled || !is_more_generous(command.terms, known.definition.terms)) {
     return submit();
   }
-  auto cost = promo_cost(command.terms, known.uses);
+  auto const added = [&](std::uint32_t uses) {
+    return promo_cost(command.terms, uses).amount - promo_cost(known.definition.terms, uses).amount;
+  };
+  auto cost = promo_cost(command.terms);
+  // Uses come back when holds end and sales are voided, so none of them is certain.
   if (promo_status(known, c.time.now()) != "expired") {
-    cost.amount = cost.amount - promo_cost(known.definition.terms, known.uses).amount;
+    cost.amount = std::max(added(0), added(known.uses));
   }
   return within_limit(c, cost, submit);
 }
@@ -155,7 +159,7 @@ result<contract::PromoCode> enable_promo(request_context const& c) {
     return submit_promo(c, enable_promo_code{known.definition.code, true});
   };
   if (known.definition.enabled) return submit();
-  return within_limit(c, promo_cost(known.definition.terms, known.uses), submit);
+  return within_limit(c, promo_cost(known.definition.terms), submit);
 }
 
 result<contract::PromoCode> disable_promo(request_context const& c) {

@@ -12,13 +12,17 @@
 
 #include <boost/json.hpp>
 
+#include "back_office/order_notes/staff_commands.h"
+#include "back_office/records/voucher_handovers.h"
 #include "back_office/records/voucher_requests.h"
 #include "contract/counter.h"
+#include "identity/accounts/account_desk.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/command/product_refusals.h"
 #include "sales/command/refusals.h"
+#include "sales/read_model/funding.h"
 #include "server/common/caller.h"
 #include "server/console/approvals/within_limit.h"
 #include "server/console/counter/reseller_cash.h"
@@ -118,11 +122,33 @@ api_result<order_response> redeem_any_voucher(request_context const& c,
   return order_response{masked_order_json(c, decided.order), decision_headers(c, decided)};
 }
 
+// The voucher that has got a refund in place of a void one. Its code reaches no buyer without an
+// email address, and no employee has made the refund of a cancelled departure.
+result<contract::Voucher> hand_over_replacement(request_context const& c, order_id order) {
+  auto const booking = c.orders.find_booking(order).value_or(stored_booking{});
+  auto why = refusal_id{refusal_code::unknown_voucher};
+  for (auto const& each : booking.orders) {
+    for (auto const& [at, share] : each.funding.refunds) {
+      auto const id = share.source.voucher;
+      if (!is_replacement_voucher(booking, id)) continue;
+      auto const buyer = c.accounts.accounts().profile_of(each.account);
+      if ((!buyer || buyer->address().empty()) &&
+          TRY(channel_of_order(c, order)) == sales_channel::counter &&
+          claim_handover(c.records, id, c.caller, c.time.now())) {
+        record_staff_command(c.records, each.order, 0, c.caller);  // so they cannot spend it
+        return present_voucher(c, id);
+      }
+      why = refusal_code::not_allowed;
+    }
+  }
+  return refuse(why);
+}
+
 result<contract::Voucher> get_any_order_voucher(request_context const& c) {
   auto const named = TRY(order_id_in_path(c));
   auto const order = TRY(load_staff_order(c, named)).order;
   auto const id = order.vouchers.voucher;
-  if (id == voucher_id{}) return refuse(refusal_code::unknown_voucher);
+  if (id == voucher_id{}) return hand_over_replacement(c, order.order);
   if (!may_see_voucher(c, order.order)) return refuse(refusal_code::not_allowed);
   return present_voucher(c, id);
 }

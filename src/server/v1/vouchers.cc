@@ -21,6 +21,7 @@
 #include "server/common/voucher_code.h"
 #include "server/contract/money.h"
 #include "server/endpoint/booking_access.h"
+#include "server/endpoint/credit_access.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/endpoint/order_access.h"
 #include "server/v1/endpoints.h"
@@ -86,6 +87,8 @@ async_result<contract::Voucher> refunded_voucher(request_context const& c, std::
   if (index >= refunds.shares.size() || refunds.shares[index].source.voucher == voucher_id{}) {
     return refuse(refusal_code::unknown_voucher);
   }
+  // Whoever has put in the address could refund the booking, and read the code.
+  if (has_redirected_emails(c, booking.id())) return refuse(refusal_code::unknown_voucher);
   auto const& share = refunds.shares[index];
   if (auto const stored = c.orders.find_booking(id);
       stored && is_replacement_voucher(*stored, share.source.voucher)) {

@@ -278,6 +278,40 @@ TEST_F(payment_sources, a_chargeback_of_a_spent_gift_card_ends_the_tickets_that_
   EXPECT_EQ(spendable(gift), 0);
 }
 
+TEST_F(payment_sources, a_chargeback_of_a_gift_card_cancels_the_hold_that_has_its_money) {
+  auto const gift = buy_gift_card(1);
+  ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)}, 2)), "ok");
+  ASSERT_EQ(redeem(2, gift), "ok");
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 2'500);
+  EXPECT_EQ(order(2).status, order_status::cancelled);
+  EXPECT_EQ(spendable(gift), 0);
+}
+
+TEST_F(payment_sources, a_chargeback_of_a_void_gift_card_reaches_its_replacement_much_later) {
+  auto const gift = buy_gift_card(1);
+  ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)})), "ok");
+  ASSERT_EQ(redeem(2, gift), "ok");
+  ASSERT_EQ(ask(void_voucher{gift, kStaff}), "ok");
+  auto const replacement = refund_first_ticket(2).at(0).voucher;
+  for (auto day = 0; day < 30; ++day) {
+    wait(24h);
+  }
+  ASSERT_EQ(spendable(replacement), 2'000);
+  reverse(1, reversal_kind::dispute, reversal_state::completed, 2'500);
+  EXPECT_EQ(spendable(replacement), 0);
+  wait(24h);  // the books close
+}
+
+TEST_F(payment_sources, a_refund_at_the_provider_that_was_recorded_as_paid_ends_nothing) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)}, 2)), "ok");
+  pay_by_card(1);
+  ASSERT_EQ(refund(1, {0}), 2'000);
+  ASSERT_EQ(ask(settle_payout{{9, 1}, 1, "dashboard", kStaff}), "ok");
+  reverse(1, reversal_kind::external_refund, reversal_state::completed, 2'000);
+  EXPECT_EQ(refund(1, {1}), 2'000);
+  EXPECT_EQ(count(sales.machine.under_way({}, 1).due.at(0).credit), 0);
+}
+
 TEST_F(payment_sources, a_gift_card_that_was_spent_long_ago_is_blocked_too) {
   auto const gift = buy_gift_card(1);
   ASSERT_EQ(ask(hold_of(2, {leg(0, 0, 2)}, 2)), "ok");

@@ -150,6 +150,17 @@ TEST_F(approvals, counts_what_a_promo_code_can_cost) {
   EXPECT_EQ(at(look("promo-codes?q=FREE"), "/total"), "1");
 }
 
+TEST_F(approvals, counts_the_use_of_a_promo_code_that_a_hold_can_give_back) {
+  accepted(admin_post("promo-codes", {{"code", "ONE"}, {"amount_off", 1}, {"max_uses", 1}}, fay));
+  auto order = purchase({ride("G1")});
+  order["promo_code"] = "ONE";
+  post("orders", order);
+  for (auto const& terms : {object{{"percent_off", 100}, {"max_uses", 1}},
+                            object{{"amount_off", 10'000'000}, {"max_uses", 1}}}) {
+    EXPECT_EQ(outcome(send("PUT", "admin/promo-codes/ONE", terms, fay)), "approval_required");
+  }
+}
+
 TEST_F(approvals, concurrent_requests_share_one_limit) {
   limit("support", 500);
   auto issued = std::atomic{0};

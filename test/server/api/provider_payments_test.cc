@@ -470,6 +470,19 @@ TEST_P(platform_refund, of_a_small_part_is_deducted_from_a_later_refund) {
             "[]");
 }
 
+TEST_P(platform_refund, that_staff_recorded_as_paid_is_not_counted_again) {
+  ASSERT_EQ(refund("{}").status, 200);
+  ASSERT_TRUE(await_result<void>([&](auto next) {
+    auto const by_hand =
+        settle_payout{parse_payment_id(payment).value(), 1, "platform", account_id{1}};
+    world.sales().submit_operation(by_hand, std::move(next));
+  }));
+  EXPECT_EQ(tell(refund_there(2'000)).status, 200);
+  check_bills();
+  auto const listed = client.get("/api/v1/admin/payouts", as(world.hire("staff")));
+  EXPECT_EQ(text_at(listed, "/reversals/0/reason"), "paid_by_hand");
+}
+
 TEST_P(platform_refund, is_found_in_the_bill_without_a_notice) {
   refund_there(2'000);
   check_bills();

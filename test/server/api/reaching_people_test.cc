@@ -182,6 +182,19 @@ TEST_F(reaching_people, lets_no_clerk_redirect_the_link_to_a_voucher) {
   }
 }
 
+TEST_F(reaching_people, lets_nobody_redirect_the_link_to_the_replacement_of_a_void_voucher) {
+  auto const lost =
+      object{{"code", staff_post("vouchers", {{"amount", 1'000}, {"reason", "Late"}}).at("code")}};
+  check_out_as("kim@example.org");
+  auto const order = order_path(post("orders", purchase({ride("G1")})));
+  post(order + "/vouchers", lost);
+  staff_post("voucher-voids", lost);
+  post(order + "/refunds", {});
+  EXPECT_EQ(text_at(send("PUT", "admin/" + order + "/email", {{"email", "x@example.org"}}, staff),
+                    "/code"),
+            "email_guards_voucher");
+}
+
 TEST_F(reaching_people, sends_no_credit_to_an_address_that_staff_have_put_in) {
   check_out_as("kim@example.org");
   auto const bought = buy({ride("G1")});

@@ -138,6 +138,21 @@ TEST_F(voucher_register, shows_a_sold_code_only_to_its_seller_who_cannot_spend_i
   EXPECT_EQ(read(world.sign_in("clerk")).status, 403);
 }
 
+TEST_F(voucher_register, lets_one_clerk_hand_a_walk_in_the_replacement_of_a_void_voucher) {
+  auto const lost = object{{"code", goodwill(1'000)}};
+  auto const order = "counter/" + order_path(by_clerk("counter/orders", purchase({ride("G1")})));
+  by_clerk(order + "/vouchers", lost);
+  staff_post("voucher-voids", lost);
+  staff_post("departures/" + at(ride("G1"), "/departure_id") + "/cancel", {});
+  auto const read = [&](std::string const& token) {
+    return send("GET", "admin/" + order + "/voucher", {}, token);
+  };
+  EXPECT_EQ(text_at(read(clerk), "/balance/amount"), "1000");
+  EXPECT_EQ(read(staff).status, 403);
+  world.advance(std::chrono::minutes{15});
+  EXPECT_EQ(read(world.sign_in("clerk")).status, 403);
+}
+
 TEST_F(voucher_register, gives_the_refund_of_a_void_voucher_to_a_new_one_that_the_buyer_sees) {
   auto const lost = object{{"code", goodwill(1'000)}};
   auto const order = order_path(post("orders", purchase({ride("G1")})));

@@ -3107,7 +3107,7 @@ export interface paths {
         };
         /**
          * Get the voucher of a gift card or of a refund as credit, to hand it over
-         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and only for the employee who sold the gift card or made the refund, for 15 minutes. The audit log records the access, and never the code.
+         * @description The code is as good as money. So it is only for bookings that were sold at a counter, and only for the employee who sold the gift card or made the refund, for 15 minutes. A voucher that replaces a void one, for a buyer without an address, is for the first employee who asks. The audit log records the access, and never the code.
          */
         get: operations["getAnyOrderVoucher"];
         put?: never;

@@ -53,6 +53,26 @@ minor_units left_at_provider(payment_row const& row) {
   return out;
 }
 
+// What staff have recorded as paid by hand, and no external refund has matched yet.
+result<minor_units> unmatched_by_hand(payment_row const& row, record_reversal const& request) {
+  auto out = minor_units{};
+  for (auto i = std::size_t{0}; i < row.payouts.size(); ++i) {
+    auto const& payout = row.payouts[i];
+    if (!payout.settled || payout.amount == minor_units{}) continue;
+    auto is_by_hand = payout.outside_provider;
+    if (row.method != payment_method::stripe) {
+      if (!request.sent_payouts) return refuse(refusal_code::unknown_payment);
+      is_by_hand =
+          std::ranges::count(*request.sent_payouts, static_cast<std::uint16_t>(i + 1)) == 0;
+    }
+    if (is_by_hand) out += payout.amount;
+  }
+  for (auto const& each : row.reversals) {
+    if (each.reason == kPaidByHand) out = out - each.amount;
+  }
+  return out;
+}
+
 result<outcome> decide_reversal(book const& b,
                                 sale const& s,
                                 payment_id id,
@@ -71,6 +91,13 @@ result<outcome> decide_reversal(book const& b,
   auto recorded = reversal_recorded{.payment = id, .what = request.what};
   if (recorded.what.kind == reversal_kind::external_refund && recorded.what.as_of == instant{}) {
     recorded.what.as_of = now;
+  }
+  if (recorded.what.kind == reversal_kind::external_refund &&
+      recorded.what.state == reversal_state::completed &&
+      recorded.what.amount <= TRY(unmatched_by_hand(row, request))) {
+    recorded.what.state = reversal_state::cancelled;
+    recorded.what.reason = kPaidByHand;
+    return outcome{.events = {std::move(recorded)}, .answer = {}};
   }
   // Alipay reports the refund that closes a trade with the sum of all its refunds.
   if (row.method == payment_method::alipay) {

@@ -16,6 +16,8 @@
 namespace chepiao {
 namespace {
 
+constexpr auto kReplacedVouchersMax = 64;
+
 // The vouchers of a change that awaits payment go back only when that change ends.
 std::vector<refund_source> sources_of_booking(book const& b, std::uint32_t slot) {
   auto slots = booking_slots(b, slot);
@@ -191,7 +193,11 @@ refund_route replace_void_vouchers(book const& b, order_id booking, refund_route
     if (part.method != payment_method::voucher) continue;
     // Its buyer has the money that a reversal has blocked.
     auto const& blocks = b.payments().blocks();
-    while (blocks.is_void(part.voucher) && blocks.blocked(part.voucher) == minor_units{}) {
+    auto const is_replaced = [&] {
+      return blocks.is_void(part.voucher) && blocks.blocked(part.voucher) == minor_units{};
+    };
+    // Staff may have voided the replacements too, and their ids could form a cycle.
+    for (auto left = kReplacedVouchersMax; left > 0 && is_replaced(); --left) {
       part.voucher = replacement_of(part.voucher, booking);
     }
   }

@@ -119,6 +119,17 @@ std::vector<payment_id> till::payments_with(voucher_id voucher) const {
   return out;
 }
 
+std::set<voucher_id> till::vouchers_in_use() const {
+  auto out = std::set<voucher_id>{};
+  for (auto const& [key, balance] : vouchers_) {
+    out.insert(key.first);
+  }
+  for (auto const& [voucher, payments] : voucher_payments_) {
+    out.insert(voucher);
+  }
+  return out;
+}
+
 std::optional<instant> till::next_leaving() const {
   return quiet_.empty() ? std::nullopt : std::optional{quiet_.begin()->first};
 }

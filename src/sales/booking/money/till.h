@@ -58,6 +58,7 @@ class till {
   std::vector<payment_id> counter_payments_for(order_id) const;
   // Those that the voucher has made, newest first. Reads every payment in memory.
   std::vector<payment_id> payments_with(voucher_id) const;
+  std::set<voucher_id> vouchers_in_use() const;  // as is_in_use(), in any currency
   minor_units balance(account_id, currency) const;
   minor_units balance(voucher_id, currency) const;
   // Whether staff have issued it as goodwill, for as long as a payment is remembered.

@@ -9,6 +9,7 @@
 
 #include "sales/booking/after_sale/card_refund.h"
 #include "sales/booking/money/refund_routes.h"
+#include "sales/booking/money/voucher_state.h"
 #include "sales/booking/orders/booking_orders.h"
 #include "sales/booking/orders/passes.h"
 #include "sales/booking/state/recorded_route.h"
@@ -34,7 +35,9 @@ class unpaid_purchases {
     if (row.pays_for) end_if_unpaid(*row.pays_for);
     auto const reversed = row.credit() + row.covered;
     if (bought != voucher_id{} && reversed + reversed > row.amount) {
-      end_purchases_with(bought, credit_[id] - book_.payments().balance(bought, row.money));
+      auto spent = credit_[id] - book_.payments().balance(bought, row.money);
+      spent = spent - end_purchases_with(bought, spent);
+      if (book_.payments().blocks().is_void(bought)) take_replacements(bought, row.money, spent);
     }
     return std::move(events_);
   }
@@ -42,15 +45,40 @@ class unpaid_purchases {
  private:
   using slots = std::vector<std::uint32_t>;
 
-  // What goes back to the voucher is blocked there.
-  void end_purchases_with(voucher_id voucher, minor_units spent) {
-    if (spent <= minor_units{}) return;
+  // Returns how much of `spent` has gone back to the voucher.
+  minor_units end_purchases_with(voucher_id voucher, minor_units spent) {
+    auto returned = minor_units{};
     for (auto const id : book_.payments().payments_with(voucher)) {
+      if (returned >= spent) break;
       auto const& row = *book_.payments().find(id);
-      auto const share = credit_[id] = std::min(spent, row.amount);
+      auto const slot = book_.slot_of(row.order);
+      if (slot != book::kNone && is_hold(slot)) {
+        cancel_hold(row.order);
+        returned += row.amount;
+        continue;
+      }
+      auto const share = credit_[id] = std::min(spent - returned, row.amount);
       end_if_unpaid(row.order);
-      spent = spent - (share - credit_[id]);
+      returned += share - credit_[id];
     }
+    return returned;
+  }
+
+  // A block reaches only the voucher that was bought, so these are written off.
+  void take_replacements(voucher_id voided, currency money, minor_units spent) {
+    for (auto const voucher : book_.payments().vouchers_in_use()) {
+      if (!is_replacement_of(voided, voucher) || spent <= minor_units{}) continue;
+      auto const balance = book_.payments().balance(voucher, money);
+      auto const taken = std::min(spent, balance + end_purchases_with(voucher, spent - balance));
+      if (taken == minor_units{}) continue;
+      events_.emplace_back(
+          voucher_adjusted{.voucher = voucher, .money = money, .amount = minor_units{} - taken});
+      spent = spent - taken;
+    }
+  }
+
+  void cancel_hold(order_id order) {
+    if (cancelled_.insert(order).second) events_.emplace_back(order_cancelled{order});
   }
 
   void end_if_unpaid(order_id order) {
@@ -114,7 +142,7 @@ class unpaid_purchases {
     for (auto const each : booking_slots(book_, slot)) {
       auto const& o = book_.order(each);
       if (is_hold(each)) {
-        events_.emplace_back(order_cancelled{o.id});
+        cancel_hold(o.id);
       } else if (o.status == order_status::paid) {
         auto sources = refund_sources(book_, std::span{&each, 1});
         add_refund(order_cancelled{o.id}, sources, unused_value(each));
@@ -213,6 +241,7 @@ class unpaid_purchases {
   std::map<payment_id, minor_units> credit_;   // what has gone back, and has not ended anything
   std::map<payment_id, std::size_t> payouts_;  // how many are new
   std::set<order_id> ended_;                   // bookings
+  std::set<order_id> cancelled_;               // holds
 };
 
 }  // namespace

@@ -12,8 +12,9 @@ namespace chepiao {
 //
 // A booking is unpaid if the money that the operator keeps of it covers less than half of its
 // unused tickets, deposits or pass. These are then refunded, first to the reversed payments, where
-// nothing is sent. A pass takes its rides with it, and a spent voucher the bookings that it paid
-// for. A smaller reversal ends nothing, because it does not say which passenger it is for.
+// nothing is sent. A pass takes its rides with it, and a spent voucher the holds and
+// bookings that it paid for. A smaller reversal ends nothing, because it does not say which
+// passenger it is for.
 std::vector<event> end_unpaid_purchases(book const&,
                                         sale const&,
                                         payment_row const& paid,

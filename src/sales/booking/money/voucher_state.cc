@@ -4,6 +4,12 @@
 #include "sales/booking/orders/booking_orders.h"
 
 namespace chepiao {
+namespace {
+
+// A replacement keeps these bits of an id, so that a chargeback finds it years later.
+constexpr auto kInheritedBits = (std::uint64_t{1} << 44U) - 1;
+
+}  // namespace
 
 voucher_id voucher_of(order_id order, bool is_test) {
   auto text = byte_writer{};
@@ -21,7 +27,15 @@ voucher_id replacement_of(voucher_id voided, order_id booking) {
   text.put(booking.high);
   text.put(booking.low);
   auto const digest = sha256_of(text.bytes());
-  return voucher_from(byte_reader{digest}.get<std::uint64_t>(), is_test_voucher(voided));
+  auto const own = byte_reader{digest}.get<std::uint64_t>() & ~kInheritedBits;
+  auto const inherited = std::to_underlying(voided) & kInheritedBits;
+  auto const out = voucher_id{own | inherited};
+  return out != voided ? out : voucher_id{(~own & ~kInheritedBits) | inherited};
+}
+
+bool is_replacement_of(voucher_id voided, voucher_id other) {
+  return other != voided &&
+         ((std::to_underlying(voided) ^ std::to_underlying(other)) & kInheritedBits) == 0;
 }
 
 voucher_view view_of(book const& b, voucher_id id, currency money) {

@@ -8,6 +8,7 @@
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
 #include "back_office/order_notes/staff_commands.h"
+#include "back_office/records/voucher_handovers.h"
 #include "back_office/reporting/reporting_store.h"
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
@@ -91,7 +92,6 @@ result<sales_channel> channel_of_order(request_context const& c, order_id order)
 }
 
 bool may_see_voucher(request_context const& c, order_id order) {
-  constexpr auto kHandOverFor = std::chrono::minutes{15};
   constexpr auto kEntriesMax = std::size_t{100};
   if (!c.reporting.catch_up() || channel_of_order(c, order) != sales_channel::counter) return false;
   auto const entries = c.reporting.read([&](sql::connection& db) {

@@ -72,9 +72,18 @@ result<contract::CorrectedEmail> correct_order_email(request_context const& c,
   auto const orders = TRY(v1::guest_orders(c, grant));
   // The link in the email shows the code of a gift card, of credit, or of a refunded voucher.
   for (auto const& each : orders) {
-    if (each.vouchers == voucher_amounts{} || may_see_voucher(c, each.order)) continue;
-    if (!caller_may(c, "voidVoucher") ||
-        TRY(v1::voucher_states(c, {each.vouchers.voucher})).at(0).spendable() > minor_units{}) {
+    auto shown = std::vector{each.vouchers.voucher};
+    for (auto const& [at, share] : each.funding.refunds) {
+      if (share.source.voucher != voucher_id{}) shown.push_back(share.source.voucher);
+    }
+    if (shown.size() == 1 &&
+        (each.vouchers == voucher_amounts{} || may_see_voucher(c, each.order))) {
+      continue;
+    }
+    auto const states = TRY(v1::voucher_states(c, std::move(shown)));
+    if (!caller_may(c, "voidVoucher") || std::ranges::any_of(states, [](voucher_view const& v) {
+          return v.spendable() > minor_units{};
+        })) {
       return refuse(refusal_code::email_guards_voucher);
     }
   }

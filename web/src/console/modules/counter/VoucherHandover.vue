@@ -12,5 +12,6 @@ const voucher = useResource((signal) => counterApi.voucher(orderId, signal))
 <template>
   <VoucherCode v-if="voucher.data" :voucher="voucher.data" />
   <p v-else-if="voucher.problem?.status === 403" class="text-muted">{{ $t('c.counter.voucher.notYours') }}</p>
+  <p v-else-if="voucher.problem?.code === 'unknown_voucher'" class="text-muted">{{ $t('c.counter.voucher.sameVoucher') }}</p>
   <UiProblem v-else :problem="voucher.problem" :retry="voucher.reload" />
 </template>

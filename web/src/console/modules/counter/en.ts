@@ -62,6 +62,7 @@ export default {
     notYours: 'Staff see a code only for 15 minutes, and only if they sold the card or made the refund. The buyer has it in their booking. If it is lost, finance voids the voucher and issues a new one.',
     credited: '{amount} was refunded as a voucher.',
     creditWay: 'The customer gets a voucher code, and no money.',
+    sameVoucher: 'The refund went back to the voucher that paid. Its code is the same.',
     backToVoucher: 'What a voucher paid goes back to that voucher, or to a new one if it is void.',
     refunded: 'Refunded as a voucher. Give the customer the code.',
   },

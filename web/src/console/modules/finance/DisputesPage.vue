@@ -36,7 +36,7 @@ const needsResponse = ({ status }: Reversal) => status === 'open' || status === 
     <PaymentTabs />
     <DataTable :label="t('c.finance.disputes.title')" :columns="columns" :list="list" :empty-heading="t('c.finance.disputes.empty')">
       <template #status="{ row }">
-        <span :class="{ 'text-danger': needsResponse(row) }">{{ t(`c.finance.disputes.statuses.${row.status}`) }}</span>
+        <span :class="{ 'text-danger': needsResponse(row) }">{{ t(`c.finance.disputes.statuses.${row.reason === 'paid_by_hand' ? row.reason : row.status}`) }}</span>
       </template>
       <template #order="{ row }"><OrderLink :id="row.order_id" :reference="row.booking_reference" /></template>
     </DataTable>

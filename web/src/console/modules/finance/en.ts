@@ -48,7 +48,7 @@ export default {
     retry: 'Retry now',
     retried: 'Retry started',
     settle: 'Record as paid',
-    settleText: 'Record this first, and then pay the buyer {amount}. It will no longer be sent automatically. Do not record a refund that you made at the provider: it is deducted by itself.',
+    settleText: 'Record this first, and then pay the buyer {amount}. It will no longer be sent automatically.',
     reference: 'Receipt or transfer number',
     settled: 'Refund recorded',
     empty: 'No refunds are due',
@@ -66,6 +66,7 @@ export default {
     statuses: {
       cancelled: 'The money is back in your account.',
       completed: 'The buyer has the money.',
+      paid_by_hand: 'It is taken to be the refund that staff recorded as paid, and is not counted again.',
       inquiry: 'The bank has questions. Respond in the provider’s dashboard.',
       open: 'The provider holds the money. Respond in its dashboard.',
     },

@@ -46,7 +46,7 @@ export default {
     retry: '立即重试',
     retried: '已安排重试',
     settle: '登记人工退款',
-    settleText: '请先登记，再向购票人支付 {amount}。登记后不再自动退款。在支付机构后台发起的退款会自动扣除，请勿在此登记。',
+    settleText: '请先登记，再向购票人支付 {amount}。登记后不再自动退款。',
     reference: '收据或转账单号',
     settled: '已登记退款',
     empty: '没有待退款项',
@@ -64,6 +64,7 @@ export default {
     statuses: {
       cancelled: '款项已回到商户账户。',
       completed: '款项已退给购票人。',
+      paid_by_hand: '视为员工已登记的那笔人工退款，不再重复计算。',
       inquiry: '发卡行发起查询，请在支付机构后台回复。',
       open: '款项已被支付机构暂扣，请在其后台回复。',
     },
