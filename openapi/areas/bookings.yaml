@@ -382,6 +382,7 @@ schemas:
       due_at_counter: {$ref: Money, description: "The part of `refunded_to` that staff or the `reseller` have yet to pay out. Absent with it."}
       refund_delayed: {$ref: Money, description: "What is still owed because a payment provider refused or failed to refund it. `refunded` counts it already, unless its payment came too late to buy anything. Absent without any."}
       refund_held: {$ref: Money, description: "Likewise, what waits until a dispute or an earlier refund of its payment has ended."}
+      reversed: {$ref: Money, description: "What disputes, open ones too, and refunds at the provider have taken of its payments. Absent once refunds have deducted all of it."}
       on_account:
         type: array
         description: "The orders that were charged to a billing account, if any. `paid` counts them, though the account pays later. Their refunds go to the tender `billing.account`."
@@ -412,7 +413,7 @@ schemas:
       amount: {$ref: Money}
       tender: {$ref: Tender, description: Of the method `counter`.}
       voucher: {type: string, description: "Of the method `voucher`: the first four characters of its code."}
-      unusable: {type: boolean, description: "In a quote: true if that voucher is blocked, because its payment was reversed."}
+      unusable: {type: boolean, description: "True if that voucher is blocked, because its payment was reversed."}
 
   BookingRefund:
     type: object

@@ -467,6 +467,7 @@ schemas:
       returned_discount: {$ref: Money, description: "The part of `to_return`, if any, that an earlier refund or change had charged as `lost_discount` for these tickets."}
       used: {$ref: Money, description: "Of a pass: the part of its price that was used, and is not given back."}
       refunded_to: {type: array, items: {$ref: RefundShare}, description: "Where `to_return` would go, unless it is credit."}
+      already_returned: {$ref: Money, description: "The part of `to_return`, if any, that the buyer has from a chargeback or a refund at the provider. It is not sent again."}
     examples:
       - order_id: 0194f7a1c5d2700083b65a1f0c9e4d27
         quote: 0000000000000000000000000000c35a

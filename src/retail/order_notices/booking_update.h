@@ -30,6 +30,7 @@ struct booking_update {
   std::vector<station_facts> run_ends{};       // the first and last stop of that departure by now
   std::optional<booking_view> pass_booking{};  // if the message goes to the buyer of its pass
   std::vector<voucher_id> new_vouchers{};      // those of `split` that replace void ones
+  minor_units reversed{};  // of the payments that `split` goes to, by disputes and external refunds
 
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }

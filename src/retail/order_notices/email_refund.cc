@@ -46,6 +46,9 @@ void add_refund_news(draft& d) {
   if (amount <= minor_units{} || d.update.kind() == outbound::letter_kind::refund_failed) return;
   auto const say_refund = [&](std::string const& how) {
     d.add(d.say("email.news.refund", {{"amount", d.money(amount)}, {"how", how}}));
+    if (d.update.reversed > minor_units{}) {
+      d.add(d.say("shop.order.reversed", {{"amount", d.money(d.update.reversed)}}));
+    }
   };
   auto const& split = d.update.split;
   if (split.empty()) return say_refund(refund_route(d));

@@ -277,6 +277,12 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
     add_account_payments(update, with.orders, booking);
+    if (std::ranges::any_of(update.split,
+                            [](auto const& to) { return is_provider(to.source.method); })) {
+      for (auto const& each : booking.orders) {
+        update.reversed += with.orders.withdrawn_from(each.order);
+      }
+    }
     try {
       if (auto to = address(update); !to.empty()) {
         out.push_back({std::move(update), std::move(to)});

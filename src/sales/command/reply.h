@@ -17,11 +17,11 @@ namespace chepiao {
 
 // Of a change: what the order was given in exchange for.
 struct exchange_view {
-  order_id order;             // the old one
+  order_id order;         // the old one
   ticket_mask tickets{};  // of it
-  minor_units credit{};       // what they were worth
-  minor_units fee{};          // of the change and on the difference
-  ticket_set others{};        // as in exchange, like the next
+  minor_units credit{};   // what they were worth
+  minor_units fee{};      // of the change and on the difference
+  ticket_set others{};    // as in exchange, like the next
   ticket_set rebooks{};
   // The booking's first order. The engine names a later one if an earlier release has dropped the
   // link between them; the order store always knows.
@@ -51,7 +51,7 @@ struct wish_outlook {
 
 // How a leg runs on the day.
 struct leg_status {
-  bool cancelled = false;  // the train does not run, or not between these stations
+  bool cancelled = false;     // the train does not run, or not between these stations
   seconds departure_delay{};  // never negative, because deadlines count from it
   seconds arrival_delay{};    // negative if it arrives early
   std::string departure_platform{};
@@ -105,11 +105,11 @@ struct order_view {
   minor_units total{};     // of all tickets, refunded ones included
   minor_units returned{};  // what went back so far, fees deducted
   instant created_at{};
-  instant expires_at{};        // of the hold; meaningful while RESERVED
+  instant expires_at{};    // of the hold; meaningful while RESERVED
   ticket_mask refunded{};  // gone, refunded or changed
   std::vector<held_ticket> tickets;
   ticket_mask changed{};  // those of the gone that were changed for another order's
-  minor_units due{};          // what was to be paid; that of a deposit while it waits
+  minor_units due{};      // what was to be paid; that of a deposit while it waits
   std::optional<exchange_view> replaces{};
   std::optional<waiting_view> waits_for{};
   // Tickets with which somebody passed a gate, bit by bit; only of an order that is read.
@@ -134,7 +134,7 @@ struct order_view {
 struct quote_view {
   // Of one passenger.
   struct line {
-    ticket_mask tickets{};     // of the order, bit by bit
+    ticket_mask tickets{};         // of the order, bit by bit
     minor_units price{};           // what they cost
     minor_units new_price{};       // of the ticket instead; 0 for a refund
     minor_units fee{};             // of the refund or the change
@@ -153,8 +153,9 @@ struct quote_view {
   minor_units reclaimed{};           // the part of `fee` for discounts that the other tickets lose
   minor_units restored{};  // the part of `to_return` that was reclaimed for these tickets earlier
   minor_units used{};      // of a pass that is refunded: the part of its price that was used
-  refund_route refunded_to{};  // where `to_return` would go, unless it is credit
+  refund_route refunded_to{};                   // where `to_return` would go, unless it is credit
   std::vector<voucher_id> unusable_vouchers{};  // those of the route that are void or blocked
+  minor_units already_returned{};  // the part of `to_return` that the buyer has from reversals
 };
 
 // The state of a voucher, in the operator's currency.
@@ -266,12 +267,12 @@ struct boarding_view {
 struct departure_view {
   stop_index runs_from{};  // the same as runs_to: it is cancelled
   stop_index runs_to{};
-  std::string formation;      // where the operator named other coaches than the timetable's
-  std::uint32_t tickets = 0;  // held or sold, and not given back
-  std::uint32_t waiting = 0;  // orders that wait for seats
+  std::string formation;          // where the operator named other coaches than the timetable's
+  std::uint32_t tickets = 0;      // held or sold, and not given back
+  std::uint32_t waiting = 0;      // orders that wait for seats
   bool has_kept_tickets = false;  // it cannot carry them, and their buyers have yet to choose
-  bool is_closed = false;     // its run is over for good
-  bool is_settled = true;     // whoever lost something of it was moved or refunded
+  bool is_closed = false;         // its run is over for good
+  bool is_settled = true;         // whoever lost something of it was moved or refunded
   // Who may board, by seat, if that was asked for.
   std::vector<boarding_view> boarding{};
   departure_status status{};

@@ -33,6 +33,14 @@ minor_units payment_row::credit() const {
   return reversed_in_state(*this, reversal_state::completed) - covered;
 }
 
+minor_units payment_row::unclaimed_credit() const {
+  auto out = credit();
+  for (auto const& payout : payouts) {
+    if (!payout.settled) out = out - payout.amount;
+  }
+  return std::max(out, minor_units{});
+}
+
 minor_units payment_row::returnable() const {
   auto left = state == payment_state::received ? amount - covered : minor_units{};
   for (auto const& each : payouts) {

@@ -74,6 +74,8 @@ struct payment_row {
   minor_units withdrawn() const;
   // What the buyer has from reversals, beyond `covered`.
   minor_units credit() const;
+  // The same, beyond the payouts that are due.
+  minor_units unclaimed_credit() const;
   // What no payout has claimed yet. Reversals are deducted when a payout is sent.
   minor_units returnable() const;
   friend bool operator==(payment_row const&, payment_row const&) = default;

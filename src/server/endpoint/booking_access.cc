@@ -5,6 +5,7 @@
 
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/reporting/reporting_store.h"
+#include "platform/base/await_result.h"
 #include "platform/text/typed_text.h"
 #include "sales/command/refusals.h"
 #include "sales/event/tender_names.h"
@@ -33,6 +34,25 @@ result<order_id> any_booking_with(request_context const& c, order_reference refe
   if (bookings.size() > 1) return refuse(refusal_code::ambiguous_reference);
   if (!bookings.empty()) return *bookings.begin();
   return refuse(is_current ? refusal_code::unknown_order : c.reporting.reason_for_lag());
+}
+
+result<void> add_reversals(request_context const& c, found_booking& out) {
+  // A reversal that no refund has deducted rules out credit, so most bookings are spared the scan.
+  for (auto const& each : out.no_credit ? std::span{out.orders} : std::span<order_view>{}) {
+    out.reversed += c.orders.withdrawn_from(each.order);
+  }
+  auto ids = std::vector<voucher_id>{};
+  auto const refunds = out.refunds.value_or(booking_refunds{});
+  for (auto const& each : refunds.shares) {
+    if (each.source.voucher != voucher_id{}) ids.push_back(each.source.voucher);
+  }
+  if (ids.empty()) return {};
+  auto const states = TRY(await_result<std::vector<voucher_view>>(
+      [&](auto done) { c.sales.find_vouchers(ids, std::move(done)); }));
+  for (auto i = std::size_t{0}; i < ids.size(); ++i) {
+    if (states[i].blocked > minor_units{}) out.blocked_vouchers.push_back(ids[i]);
+  }
+  return {};
 }
 
 void add_stored_booking(public_context const& c, stored_booking stored, found_booking& out) {
@@ -85,6 +105,7 @@ result<found_booking> load_booking(request_context const& c,
   if (out.orders.empty() || (owner && out.owner() != *owner)) {
     return refuse(refusal_code::unknown_order);
   }
+  TRY(add_reversals(c, out));
   out.no_credit = out.no_credit || has_redirected_emails(c, out.id());
   return out;
 }

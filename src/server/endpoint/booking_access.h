@@ -19,6 +19,8 @@ namespace chepiao::api {
 struct found_booking : booking_view {
   std::vector<money_line> money;  // oldest first
   std::optional<booking_refunds> refunds;
+  minor_units reversed{};  // by disputes and external refunds, while some of it is not deducted
+  std::vector<voucher_id> blocked_vouchers{};  // those of `refunds`
 
   order_id id() const { return orders.front().order; }
   account_id owner() const { return orders.front().account; }

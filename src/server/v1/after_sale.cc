@@ -352,6 +352,8 @@ contract::Quote quote_json(request_context const& c,
     out.refunded_to = refund_shares_json(c, shares_by_source(cost.refunded_to), cost.money,
                                          cost.unusable_vouchers);
   }
+  out.already_returned =
+      contract::only_if(cost.already_returned > minor_units{}, money(cost.already_returned));
   out.used = contract::only_if(cost.used > minor_units{}, money(cost.used));
   if (cost.promo) {
     out.promo_code = cost.promo->code;

@@ -211,7 +211,8 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
                              .history = contract::list_of(booking.money, line_json)};
   auto const seller = seller_of_booking(c, booking);
   if (booking.refunds && !booking.refunds->shares.empty()) {
-    out.refunded_to = refund_shares_json(c, booking.refunds->shares, first.money);
+    out.refunded_to =
+        refund_shares_json(c, booking.refunds->shares, first.money, booking.blocked_vouchers);
     out.due_at_counter =
         money(seller ? due_in_person(*booking.refunds, *seller) : booking.refunds->due_at_counter);
   }
@@ -220,6 +221,7 @@ contract::BookingMoney booking_money_json(request_context const& c, found_bookin
   if (unpaid.held > minor_units{}) out.refund_held = money(unpaid.held);
   out.on_account = billed_orders_json(c, booking);
   if (seller) out.reseller = booking_seller_json(*seller);
+  if (booking.reversed > minor_units{}) out.reversed = money(booking.reversed);
   if (booking.no_credit) out.no_credit = true;
   return out;
 }

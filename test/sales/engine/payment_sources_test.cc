@@ -285,6 +285,7 @@ TEST_F(payment_sources, a_chargeback_of_a_gift_card_cancels_the_hold_that_has_it
   reverse(1, reversal_kind::dispute, reversal_state::completed, 2'500);
   EXPECT_EQ(order(2).status, order_status::cancelled);
   EXPECT_EQ(spendable(gift), 0);
+  EXPECT_EQ(ask(refund_tickets{id(1), kBuyer, {}}), "voucher_blocked");
 }
 
 TEST_F(payment_sources, a_chargeback_of_a_void_gift_card_reaches_its_replacement_much_later) {

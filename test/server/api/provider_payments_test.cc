@@ -463,6 +463,11 @@ TEST_P(platform_refund, ends_the_ticket_so_that_it_is_not_given_again_as_credit)
 TEST_P(platform_refund, of_a_small_part_is_deducted_from_a_later_refund) {
   EXPECT_EQ(tell(refund_there(500)).status, 200);
   EXPECT_EQ(status(), "TICKETED");
+  EXPECT_EQ(text_at(client.get("/api/v1/bookings/" + order, as(wei)), "/money/reversed/amount"),
+            "500");
+  EXPECT_EQ(text_at(client.post("/api/v1/orders/" + order + "/refund-quotes", "{}", as(wei, "q")),
+                    "/already_returned/amount"),
+            "500");
   ASSERT_EQ(refund("{}").status, 200);
   let_cashier_work();
   EXPECT_EQ(kept(), 0);

@@ -11701,6 +11701,8 @@ export interface components {
                 /** @description The orders that were paid there. */
                 order_ids: string[];
             };
+            /** @description What disputes, open ones too, and refunds at the provider have taken of its payments. Absent once refunds have deducted all of it. */
+            reversed?: components["schemas"]["Money"];
         };
         BookingRefund: {
             /** @description The money goes to a voucher, not back to where it came from. */
@@ -16692,6 +16694,8 @@ export interface components {
         } | unknown | unknown | unknown;
         /** @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost. */
         Quote: {
+            /** @description The part of `to_return`, if any, that the buyer has from a chargeback or a refund at the provider. It is not sent again. */
+            already_returned?: components["schemas"]["Money"];
             /** @description That discount. The new prices are after it. */
             discount?: components["schemas"]["Money"];
             fee: components["schemas"]["Money"];
@@ -16780,7 +16784,7 @@ export interface components {
             method: string;
             /** @description Of the method `counter`. */
             tender?: components["schemas"]["Tender"];
-            /** @description In a quote: true if that voucher is blocked, because its payment was reversed. */
+            /** @description True if that voucher is blocked, because its payment was reversed. */
             unusable?: boolean;
             /** @description Of the method `voucher`: the first four characters of its code. */
             voucher?: string;

@@ -57,6 +57,7 @@ result<card_refund> plan_card_refund(
     auto const voucher = view_of(b, b.supplement(slot).vouchers.voucher, b.money(o));
     if (voucher.is_void) return refuse(refusal_code::already_void);
     if (voucher.balance < terms.price) return refuse(refusal_code::gift_card_used);
+    if (voucher.spendable() == minor_units{}) return refuse(refusal_code::voucher_blocked);
   } else if (chosen != minor_units{} && has_rides_ahead(b, s, o.id, terms, now)) {
     return refuse(refusal_code::pass_has_reservations);
   } else if (chosen) {

@@ -227,6 +227,9 @@ void quote_route(book const& b, refund_route route, quote_view& out) {
     if (blocks.is_void(part.voucher) || blocks.blocked(part.voucher) > minor_units{}) {
       out.unusable_vouchers.push_back(part.voucher);
     }
+    if (auto const* const paid = b.payments().find(part.payment)) {
+      out.already_returned += std::min(paid->unclaimed_credit(), part.amount);
+    }
   }
   out.refunded_to = std::move(route);
 }

@@ -17,21 +17,12 @@
 namespace chepiao {
 namespace {
 
-// What the buyer has from reversals, beyond the refunds that are due anyway.
-minor_units unclaimed_credit(payment_row const& row) {
-  auto out = row.credit();
-  for (auto const& payout : row.payouts) {
-    if (!payout.settled) out = out - payout.amount;
-  }
-  return std::max(out, minor_units{});
-}
-
 class unpaid_purchases {
  public:
   unpaid_purchases(book const& b, sale const& s, instant now) : book_{b}, sale_{s}, now_{now} {}
 
   std::vector<event> after(payment_id id, payment_row const& row, voucher_id bought) && {
-    credit_[id] = unclaimed_credit(row);
+    credit_[id] = row.unclaimed_credit();
     if (row.pays_for) end_if_unpaid(*row.pays_for);
     auto const reversed = row.credit() + row.covered;
     if (bought != voucher_id{} && reversed + reversed > row.amount) {
@@ -226,7 +217,7 @@ class unpaid_purchases {
   }
 
   minor_units& credit_of(payment_id id) {
-    return credit_.try_emplace(id, unclaimed_credit(*book_.payments().find(id))).first->second;
+    return credit_.try_emplace(id, book_.payments().find(id)->unclaimed_credit()).first->second;
   }
 
   std::uint16_t next_payout(payment_id id) {

@@ -4,6 +4,7 @@ import { post } from '@/api/client'
 import type { OrderCard } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import RefundShares from '@/features/order/RefundShares.vue'
+import RefundSum from '@/features/order/RefundSum.vue'
 import { useOrderActions } from '@/features/order/useOrderActions'
 import { nameOf, productText as pt } from '@/features/product/productText'
 import CreditChoice from '@/features/voucher/CreditChoice.vue'
@@ -37,7 +38,7 @@ async function confirm(): Promise<void> {
       <div class="my-4" :class="{ 'opacity-50': quoting }" aria-live="polite">
         <p v-if="quote.used?.amount" class="text-muted">{{ pt('card.used', { amount: money(quote.used) }) }}</p>
         <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(quote.fee) }) }}</p>
-        <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
+        <RefundSum :quote="quote" :as-credit="asCredit" />
         <RefundShares :shares="quote.refunded_to" class="mt-2" />
       </div>
       <CreditChoice v-if="card.kind === 'pass' && store.settings?.vouchers && !noCredit" v-model="asCredit" />

@@ -72,6 +72,7 @@ const endedText = computed(() => booking.value && endedOrderText(booking.value))
       <UiNotice v-if="dueAtCounter?.amount" tone="warn">{{ $t(dueTextKey(booking.money), { amount: money(dueAtCounter), reference: booking.reference, name: booking.money.reseller?.name }) }}</UiNotice>
       <UiNotice v-if="booking.money.refund_delayed" tone="warn">{{ $t('order.unpaidRefund.delayed', { amount: money(booking.money.refund_delayed), reference: booking.reference }) }}</UiNotice>
       <UiNotice v-if="booking.money.refund_held" tone="warn">{{ $t('order.unpaidRefund.held', { amount: money(booking.money.refund_held) }) }}</UiNotice>
+      <UiNotice v-else-if="booking.money.reversed">{{ $t('order.reversed', { amount: money(booking.money.reversed) }) }}</UiNotice>
       <UiNotice v-if="hasCounterRefund" tone="warn">{{ $t('order.counterRefund', { reference: booking.reference }) }}</UiNotice>
       <JourneyRemedies v-for="journey in disrupted" :key="journey.journey_id" :booking="booking" :journey="journey" />
       <LateJourneys v-if="!card && !offlineSince && ticketedOrders(booking).length" :booking="booking" @claimed="reload" />

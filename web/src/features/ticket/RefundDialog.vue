@@ -6,6 +6,7 @@ import { useLoad } from '@/composables/useLoad'
 import DiscountChanges from '@/features/itinerary/DiscountChanges.vue'
 import { ownFee } from '@/features/itinerary/ownFee'
 import RefundShares from '@/features/order/RefundShares.vue'
+import RefundSum from '@/features/order/RefundSum.vue'
 import { useOrderActions } from '@/features/order/useOrderActions'
 import { productText as pt } from '@/features/product/productText'
 import CreditChoice from '@/features/voucher/CreditChoice.vue'
@@ -50,7 +51,7 @@ async function confirm(): Promise<void> {
       <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(ownFee(quote.fee, quote)) }) }}</p>
       <p v-if="forfeited && quote.fee.amount >= forfeited" class="mb-1 text-sm text-muted">{{ pt('refund.forfeited', { amount: money({ ...quote.fee, amount: forfeited }) }) }}</p>
       <DiscountChanges :quote="quote" />
-      <p class="text-lg font-semibold">{{ $t(asCredit ? 'product.refund.credit' : 'ticket.refundSum', { amount: money(quote.to_return) }) }}</p>
+      <RefundSum :quote="quote" :as-credit="asCredit" />
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
       <RefundShares :shares="quote.refunded_to" :reseller="reseller" class="mt-2" />
       <UiNotice v-if="quote.refunded_to?.some(({ unusable }) => unusable)" tone="warn" class="mt-2">{{ $t('order.refundTo.unusableAdvice') }}</UiNotice>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-// The pass or gift card of a booking, and its voucher. Names and the code are hidden until they are asked for.
+// The pass or gift card of a booking, its voucher and its reversals. Names and the code are hidden until they are asked for.
 import { computed, ref, shallowRef } from 'vue'
 import type { Booking, Passengers } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import PageSection from '../../ui/PageSection.vue'
 import { ordersApi } from '../orders/api'
@@ -27,6 +28,7 @@ const { run: reveal, pending, problem } = useAsyncAction(async () => (holder.val
 </script>
 
 <template>
+  <UiNotice v-if="booking.money.reversed" tone="warn">{{ $t('c.counter.reversed', { amount: money(booking.money.reversed) }) }}</UiNotice>
   <PageSection v-if="order?.card" :heading="$t(`c.counter.card.kinds.${order.card.kind}`)">
     <template v-if="order.card.holder && !holder && may('getPassengers')" #actions>
       <UiButton :pending="pending" @click="reveal()">{{ $t('c.orders.tickets.reveal') }}</UiButton>

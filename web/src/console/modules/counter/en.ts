@@ -175,6 +175,7 @@ export default {
   refund: 'Refund',
   refundOf: 'Refund {reference}',
   confirmRefund: 'Confirm refund',
+  reversed: '{amount} has gone back through the payment provider, or is disputed there. What the buyer gets that way is deducted from refunds.',
   refundWay: 'Money goes back the way it was paid.',
   refunded: 'The tickets are refunded.',
   backByItself: 'Returned automatically: {source}',

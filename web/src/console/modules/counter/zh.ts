@@ -173,6 +173,7 @@ export default {
   refund: '退票',
   refundOf: '退票 {reference}',
   confirmRefund: '确认退票',
+  reversed: '已有 {amount} 通过支付机构退回或存在争议。购票人以此方式收到的款项将从退款中扣除。',
   refundWay: '票款按原支付方式退还。',
   refunded: '已退票。',
   backByItself: '自动退回：{source}',
