@@ -133,8 +133,12 @@ TEST_F(approvals, counts_what_a_promo_code_can_cost) {
   EXPECT_EQ(edit(10), "ok");
   EXPECT_EQ(edit(11), "approval_required");
   EXPECT_EQ(edit(5), "ok");
-  EXPECT_EQ(outcome(admin_post("promo-codes/TEN/disable", {}, fay)), "ok");
-  EXPECT_EQ(outcome(admin_post("promo-codes/TEN/enable", {}, fay)), "approval_required");
+  auto const turn = [&](std::string const& verb) {
+    return outcome(world.connect().request("POST", "/api/v1/admin/promo-codes/TEN/" + verb, "",
+                                           as(fay, "unused")));
+  };
+  EXPECT_EQ(turn("disable"), "ok");
+  EXPECT_EQ(turn("enable"), "approval_required");
   EXPECT_EQ(decide("approve", latest(), staff), "done");
   EXPECT_EQ(at(look("promo-codes"), "/promo_codes/0/status"), "active");
 

@@ -456,7 +456,7 @@ TEST_P(platform_refund, ends_the_ticket_so_that_it_is_not_given_again_as_credit)
   check_bills();
   auto const listed = client.get("/api/v1/admin/payouts", as(world.hire("staff")));
   EXPECT_EQ(text_at(listed, "/payouts"), "[]");
-  EXPECT_EQ(text_at(listed, "/reversals/0/amount/amount"), "1500");
+  EXPECT_EQ(text_at(listed, "/reversals/0/total/amount"), "1500");
   EXPECT_EQ(parsed(listed).at("reversals").as_array().size(), 2U);
 }
 
@@ -492,7 +492,7 @@ TEST_P(platform_refund, is_found_in_the_bill_without_a_notice) {
   refund_there(2'000);
   check_bills();
   auto const listed = client.get("/api/v1/admin/payouts", as(world.hire("staff")));
-  EXPECT_EQ(text_at(listed, "/reversals/0/amount/amount"), "2000");
+  EXPECT_EQ(text_at(listed, "/reversals/0/total/amount"), "2000");
 }
 
 TEST(reversed_payment, is_not_paid_by_hand_during_its_dispute) {
