@@ -170,7 +170,7 @@ schemas:
     properties:
       office: {type: string}
       pnr: {type: string}
-      source: {type: string, enum: [unknown, ticketed, booked, assigned], description: How the owner came to own it.}
+      source: {type: string, enum: [unknown, first_use, booked, assigned], description: "How the owner came to own it. `first_use`: it was made elsewhere, and this user ticketed it first."}
       owner: {type: [string, "null"], description: A username; null if there is none.}
       shared_with: {type: array, items: {type: string}}
 

@@ -208,7 +208,7 @@ contract::AgencyPnrOwner pnr_owner_json(request_context const& c,
                                         agency::office_no office,
                                         agency::locator pnr) {
   constexpr auto kSources =
-      std::to_array<std::string_view>({"ticketed", "booked", "assigned", "shared"});
+      std::to_array<std::string_view>({"first_use", "booked", "assigned", "shared"});
   auto const owner = agency::pnr_ownership{*c.agencies, pnr}.owner_at(office);
   auto shared_with = rows_json(c, owner.shared_with, member_name);
   std::erase(shared_with, "");

@@ -82,10 +82,20 @@ function withNewTicket({ text, data: { tickets: [refunded, exchanged] }, ...body
 // Outdated: a schedule that failed was emailed only on request.
 const withScheduleEmails = (body) => ({ ...body, kinds: body.kinds.map((each) => (each.kind === 'schedule_refused' ? { ...each, email: true } : each)) })
 
+// Outdated: by default, a PNR that was made elsewhere belonged to its first user.
+const closedToOutsidePnrs = {
+  standard: 'false',
+  text_zh: '在本系统之外生成、尚未指定所有者的 PNR 是否对 Office 的所有用户开放',
+  text_en: 'Whether all users of an office may work on an unassigned PNR made elsewhere',
+}
+const withOutsidePnrsClosed = (body) =>
+  ({ ...body, settings: body.settings.map((each) => (each.key === 'members.outside_pnrs_allowed' ? { ...each, ...closedToOutsidePnrs, value: each.from === null ? 'false' : each.value } : each)) })
+
 export function correctedBody({ path, user, request, body: asRecorded }, recorded, manifest) {
   const [, verb, pnr] = /^(RT|DETR:CN\/)(\w{6})$/.exec(request?.text) ?? []
   if (pnr in movedTickets) return (verb === 'RT' ? withMovedPassenger : withNewTicket)(asRecorded, movedTickets[pnr])
   if (path === 'agency/notice-preferences' && asRecorded.kinds) return withScheduleEmails(asRecorded)
+  if (path === 'admin/agency/settings' && asRecorded.settings) return withOutsidePnrsClosed(asRecorded)
   if (asRecorded?.fees_for_voucher) return withLateFees(asRecorded, path)
   if (path === 'settings' && asRecorded.legs_max) return { ...asRecorded, legs_max: 5 } // outdated: a journey may have four changes
   if (manifest.release) return asRecorded // the others concern the first two releases, whose manifests have no name

@@ -57,7 +57,7 @@ export default {
     owner: 'Owner',
     nobody: 'Nobody',
     source: 'Origin',
-    sources: { unknown: 'Not known at this Office', ticketed: 'Made elsewhere, and ticketed by this user', booked: 'Booked through this server', assigned: 'Assigned by an administrator' },
+    sources: { unknown: 'Not known at this Office', first_use: 'Made elsewhere, and ticketed by this user', booked: 'Booked through this server', assigned: 'Assigned by an administrator' },
     sharedWith: 'Shared with',
     sharedHint: 'They can read, ticket, cancel and authorise it like its owner.',
     assign: 'Reassign or share',

@@ -55,7 +55,7 @@ export default {
     owner: '所有者',
     nobody: '无',
     source: '来源',
-    sources: { unknown: '本 Office 没有它的记录', ticketed: '在系统外生成，由该用户出票', booked: '通过本系统预订', assigned: '由管理员指定' },
+    sources: { unknown: '本 Office 没有它的记录', first_use: '在系统外生成，由该用户出票', booked: '通过本系统预订', assigned: '由管理员指定' },
     sharedWith: '共享给',
     sharedHint: '他们可以像所有者一样提取、出票、取消和授权。',
     assign: '转交或共享',
