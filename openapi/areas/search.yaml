@@ -943,6 +943,7 @@ schemas:
       test_mode: {type: boolean, description: "The sandbox is on, or the payment providers have test keys. `findOwnPaymentMethods` says whether you may use them."}
       country: {type: string, description: "The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. Absent while nothing implies one.", examples: [CN]}
       names_later: {type: boolean, description: "Buyers can change names after the purchase, so a group may book with provisional ones."}
+      web_sales_end_minutes: {type: integer, description: "How long before a departure web sales end, and with them its holds."}
       sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
       replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}

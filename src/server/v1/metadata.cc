@@ -150,6 +150,7 @@ result<contract::Settings> get_settings(public_context const& c) {
       .demo_accounts = {}};
   if (c.catalog.country != kUnknownCountry) out.country = c.catalog.country;
   out.names_later = limits.name_changes == sale_limits::name_change_rule::buyer;
+  out.web_sales_end_minutes = limits.web_cut_off / std::chrono::minutes{1};
   out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;
   out.replaced = facts.is_replaced.get();

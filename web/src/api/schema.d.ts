@@ -10309,10 +10309,10 @@ export interface components {
             pnr: string;
             shared_with: string[];
             /**
-             * @description How the owner came to own it.
+             * @description How the owner came to own it. `first_use`: it was made elsewhere, and this user ticketed it first.
              * @enum {string}
              */
-            source: "unknown" | "ticketed" | "booked" | "assigned";
+            source: "unknown" | "first_use" | "booked" | "assigned";
         };
         AgencyPrice: {
             /** @enum {string} */
@@ -17513,6 +17513,8 @@ export interface components {
                 services_max: number;
                 wishes_max: number;
             };
+            /** @description How long before a departure web sales end, and with them its holds. */
+            web_sales_end_minutes?: number;
             /** @description Buyers can pay inside WeChat, with the device `wechat`. */
             wechat_jsapi?: boolean;
             /** @description The operator's time zone. */

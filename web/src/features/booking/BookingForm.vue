@@ -29,6 +29,7 @@ import { searchedTotal } from './searchedTotal'
 import UnconfirmedOrder from './UnconfirmedOrder.vue'
 import type { TicketProducts } from './useBookingProducts'
 import { useCheckout } from './useCheckout'
+import { useHoldSeconds } from './useHoldSeconds'
 
 const PartyExtras = defineAsyncComponent(() => import('@/features/product/PartyExtras.vue'))
 const PassSection = defineAsyncComponent(() => import('./PassSection.vue'))
@@ -45,6 +46,7 @@ const {
 } = useCheckout((order) => emit('placed', order))
 
 const opensAt = useSaleStart(() => legs.value.map(({ leg }) => leg))
+const holdSeconds = useHoldSeconds(() => legs.value.map(({ leg }) => leg))
 const seatedLegs = computed(() => legs.value.filter(({ tooFewSeats }) => !tooFewSeats))
 const passengersMax = computed(() => (waitlist.active ? store.settings?.waitlist.passengers_max : undefined) ?? store.passengersMax)
 const fares = computed(() => legs.value.map(products.faresOn))
@@ -144,7 +146,7 @@ async function focusError(): Promise<void> {
       </SeatSection>
       <TermsSection :legs="termsLegs" :waitlist="waitlist.active" :folded="fares.length > 1 && fares.every(({ chosen }) => chosen)" />
     </div>
-    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
+    <BookingSummary :hold-seconds="holdSeconds" :opens-at="opensAt" :pending="pending" :problem="problemAt('summary')" :is-free="price?.total.amount === 0" :waitlist="waitlist.active">
       <BookingPrice :legs="pricedLegs" :passengers="draft.passengers" :expected="expected" :quote="price" :searched-total="searchedTotal(legs, products)" :deposit="waitlist.active" />
       <PromoCodeField v-model="promoCode" :note="waitlist.active ? $t('promo.deferred') : undefined" :problem="promoProblem" :discount="price?.discount" />
     </BookingSummary>

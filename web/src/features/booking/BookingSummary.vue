@@ -6,19 +6,16 @@ import type { Problem } from '@/api/problem'
 import { productText as pt } from '@/features/product/productText'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
 import { clockTime } from '@/i18n/format'
-import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
-const { waitlist, isFree } = defineProps<{ opensAt?: string; pending: boolean; problem: Problem | undefined; waitlist: boolean; isFree: boolean }>()
+const { holdSeconds: seconds, waitlist, isFree } = defineProps<{ holdSeconds: number; opensAt?: string; pending: boolean; problem: Problem | undefined; waitlist: boolean; isFree: boolean }>()
 
 const { t } = useI18n()
-const store = useSettingsStore()
 
 const holdTime = computed(() => {
-  const seconds = store.settings?.hold_seconds ?? 0
-  const minutes = Math.round(seconds / 60)
+  const minutes = Math.floor(seconds / 60)
   return seconds < 120 ? t('unit.seconds', { count: seconds }, seconds) : t('unit.minutes', { count: minutes }, minutes)
 })
 const nextStep = computed(() => {
