@@ -119,7 +119,8 @@ class contest {
  public:
   contest(test::small_world const& world, std::uint64_t seed)
       : chance_{seed},
-        desk_{world, seed % 2 == 0 ? seat_policy::best_fit : seat_policy::first_fit} {}
+        desk_{world, seed % 2 == 0 ? seat_policy::best_fit : seat_policy::first_fit},
+        schedule_{world.schedule} {}
 
   void run(int steps) {
     for (auto i = 0; i < steps && !testing::Test::HasFailure(); ++i) {
@@ -227,6 +228,9 @@ class contest {
     for (auto const& t : held->tickets) {
       kept.tickets.push_back({t.departure, std::to_underlying(t.seat), std::to_underlying(t.from),
                               std::to_underlying(t.to)});
+      auto const departs =
+          schedule_.departs_at(*schedule_.find(t.departure.service), t.departure.day, t.from);
+      kept.expires_at = std::min(kept.expires_at, departs);
       ASSERT_TRUE(model_.take(kept.tickets.back())) << "a seat sold twice";
       ASSERT_EQ(t.label, label(std::to_underlying(t.seat)));
     }
@@ -306,6 +310,7 @@ class contest {
 
   test::seeded_rng chance_;
   desk desk_;
+  timetable const& schedule_;
   model model_;
 };
 
