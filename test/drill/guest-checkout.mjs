@@ -22,7 +22,7 @@ const codeOf = ({ status, body }) => body?.code ?? status
 async function defaults(check, { call, hold, tokens }) {
   const { body } = await call('GET', 'settings')
   check('by default documents are required and guest checkout is off', body.documents_required && !body.guest_checkout)
-  check('a name alone is refused', (await hold(tokens.ana, 3, [alex])).body.field === 'passengers[0].document_type')
+  check('a name alone is refused', (await hold(tokens.ben, 3, [alex])).body.field === 'passengers[0].document_type')
   check('so is a guest', codeOf(await call('POST', 'guest-sessions', { email: 'kim@example.org' })) === 'guest_checkout_off')
   await call('PATCH', 'admin/catalog/settings', { values: { 'identity-documents': 'optional', 'guest-checkout': 'on' } }, tokens.head)
   const now = (await call('GET', 'settings')).body
@@ -30,32 +30,32 @@ async function defaults(check, { call, hold, tokens }) {
 }
 
 async function withoutDocuments(check, { call, hold, buy, leg, server, tokens, nextTrain }) {
-  const pair = await buy(tokens.ana, 3, [alex, { ...alex, document_type: 'passport', document_number: ' ' }])
-  const again = await buy(tokens.ana, 3, [alex])
+  const pair = await buy(tokens.ben, 3, [alex, { ...alex, document_type: 'passport', document_number: ' ' }])
+  const again = await buy(tokens.ben, 3, [alex])
   check('namesakes get tickets in one order and on one train', new Set([...pair.tickets, ...again.tickets].map(({ seat }) => seat)).size === 3)
   check('their tickets name no document', pair.tickets.every(({ passenger }) => passenger.document_type === null && passenger.document_number === ''))
-  const words = pagesOf((await call('GET', `orders/${pair.order_id}/tickets.pdf?lang=en`, undefined, tokens.ana)).bytes).flat().map(({ text }) => text).join(' ')
+  const words = pagesOf((await call('GET', `orders/${pair.order_id}/tickets.pdf?lang=en`, undefined, tokens.ben)).bytes).flat().map(({ text }) => text).join(' ')
   check('nor does the PDF', words.includes('Alex Smith') && !words.includes('*'), words)
   const staffView = await call('GET', `admin/orders/${pair.order_id}/passengers`, undefined, tokens.head)
   check('nor the view of staff', staffView.body.passengers.every(({ document_type }) => document_type === null), staffView.text)
-  const boarding = await buy(tokens.ana, nextTrain.slice(0, 10) === day(0) ? 0 : 1, [alex])
-  const picture = draw((await call('GET', `orders/${boarding.order_id}/tickets/1/qr.svg`, undefined, tokens.ana)).text, join(server.data, '..', 'qr.pgm'))
+  const boarding = await buy(tokens.ben, nextTrain.slice(0, 10) === day(0) ? 0 : 1, [alex])
+  const picture = draw((await call('GET', `orders/${boarding.order_id}/tickets/1/qr.svg`, undefined, tokens.ben)).text, join(server.data, '..', 'qr.pgm'))
   const gate = await call('POST', 'checkins', { barcode: execFileSync('ZXingReader', ['-format', 'QRCode', '-bytes', picture], { encoding: 'utf8' }) }, tokens.head)
   check('the gate takes such a ticket', gate.status < 300, gate.text)
-  await buy(tokens.ana, 3, [traveller(1), { name: 'Sam Smith', type: 'child' }])
-  const saved = (await call('GET', 'me/travellers', undefined, tokens.ana)).body.travellers
+  await buy(tokens.ben, 3, [traveller(1), { name: 'Sam Smith', type: 'child' }])
+  const saved = (await call('GET', 'me/travellers', undefined, tokens.ben)).body.travellers
   check('each is saved once', saved.map(({ name, document_type }) => `${name} ${document_type}`).sort().join() === 'Alex Smith null,Sam Smith null,旅客 1 passport', JSON.stringify(saved))
 
   const waiting = await call('POST', 'waitlist', { wishes: [await leg(3)], passengers: [alex, alex] }, tokens.head)
   await call('POST', `orders/${waiting.body.order_id}/payments`, { method: 'sandbox' }, tokens.head)
-  const changed = await call('POST', `orders/${pair.order_id}/changes`, await leg(4), tokens.ana)
+  const changed = await call('POST', `orders/${pair.order_id}/changes`, await leg(4), tokens.ben)
   check('namesakes change trains together', changed.body.tickets?.length === 2, changed.text)
   const granted = async () => (await call('GET', `orders/${waiting.body.order_id}`, undefined, tokens.head)).body.tickets?.length === 2
   check('and two more get their seats from the waitlist', await eventually(granted), waiting.text)
-  const refunded = await call('POST', `orders/${changed.body.order_id}/refunds`, { ticket_ids: [changed.body.tickets[1].ticket_id] }, tokens.ana)
+  const refunded = await call('POST', `orders/${changed.body.order_id}/refunds`, { ticket_ids: [changed.body.tickets[1].ticket_id] }, tokens.ben)
   check('one of them can be refunded', refunded.body.tickets?.map(({ status }) => status).join() === 'TICKETED,REFUNDED', refunded.text)
 
-  await buy(tokens.ana, 4, [traveller(1)])
+  await buy(tokens.ben, 4, [traveller(1)])
   check('a document still gets one ticket for a train', codeOf(await hold(tokens.head, 4, [traveller(1)])) === 'ticket_exists')
   check('and must be valid', (await hold(tokens.head, 4, [{ ...traveller(2), document_number: '1' }])).body.field === 'passengers[0].document_number')
   for (const type of ['student', 'disabled']) check(`type ${type} needs one`, codeOf(await hold(tokens.head, 4, [{ ...alex, type }])) === 'document_required')
@@ -79,7 +79,7 @@ async function purchase(check, { call, guest, hold, buy, inbox, tokens }) {
   const other = await buy(token, 7, [alex])
   await inbox.email(email, before + 2)
   check('the account with that address sees none of it', codeOf(await call('GET', `orders/${order_id}`, undefined, tokens.ana)) === 'unknown_order')
-  const own = (await call('GET', 'orders', undefined, tokens.ana)).body.orders[0].order_id
+  const own = (await call('GET', 'orders', undefined, tokens.ben)).body.orders[0].order_id
   check("nor the guest the account's orders", codeOf(await call('GET', `orders/${own}`, undefined, token)) === 'unknown_order')
   return { email, token, linkToken, order_id, reference, other }
 }
@@ -218,7 +218,7 @@ export async function drill(check) {
   await server.start()
   const client = new Client(server.port)
   try {
-    const tokens = { head: await client.signIn('head'), ana: await client.signIn('ana') }
+    const tokens = { head: await client.signIn('head'), ana: await client.signIn('ana'), ben: await client.signIn('ben') }
     run('staff', 'appoint', 'head', '--data', server.data)
     const call = (method, path, body, token, key = randomUUID()) => client.call(method, `/api/v1/${path}`, { body, token, key })
     const leg = async (days) => ({ departure_id: (await departureOn(client, 'S0', 'S4', day(days))).id, from: 'S0', to: 'S4', class: 'second' })
