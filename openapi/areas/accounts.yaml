@@ -546,7 +546,7 @@ schemas:
       username: {type: string, description: Username.}
       email: {type: string, description: The account's email address.}
       email_confirmed: {type: boolean, description: The address has been verified.}
-      reached_by: {type: string, enum: [email, text, shop], description: "How news of my bookings reaches me now, beside push channels. With `shop`, nothing is sent."}
+      reached_by: {type: string, enum: [email, text, shop], description: "How news of my bookings reaches me now, beside push channels. With `shop`, no email or text arrives."}
       watch_reached_by: {type: string, enum: [email, text, shop], description: The same for news of a watch job that has booked nothing.}
       language: {type: string, enum: [zh, en, de, fr, es], description: The language of emails to the account.}
       second_factor: {type: boolean, description: Signing in asks for a code.}

@@ -258,6 +258,7 @@ schemas:
       boarding_pass: {type: boolean, const: true, description: "Present if one barcode boards all its tickets; see `boarding-pass.svg`."}
       name_deadlines: {type: array, items: {$ref: NameDeadline}, description: "The passengers whose names the buyer can still change, if any. Not in a list of bookings."}
       guest_email: {type: string, description: "Where its emails go now. Only for a guest who reads their own booking."}
+      guest_email_bounced: {type: boolean, description: Present if the mail server refuses that address.}
       guest_phone: {type: string, description: "In place of `guest_email`, where its text messages go."}
 
   TicketActions:

@@ -397,8 +397,8 @@ schemas:
       phone: {type: string, description: "The buyer's number in E.164 form, if one is known."}
       reason:
         type: string
-        enum: [no_email, no_mail_server, no_sms, too_long]
-        description: "`no_sms`: no SMS provider takes the number. `too_long`: a message from staff does not fit in a text."
+        enum: [no_email, no_mail_server, no_sms, bounced, too_long]
+        description: "`no_sms`: no SMS provider takes the number. `bounced`: the mail server refuses the address. `too_long`: a message from staff does not fit in a text."
 
   UnreachableBookings:
     type: object

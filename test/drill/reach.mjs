@@ -118,12 +118,27 @@ async function withEmail(shop, { tess, inbox, hook }) {
   shop.check('waitlist success is pushed', title === 'Your waitlist booking is confirmed' && text.includes('K9') && text.includes(waiting.reference), `${title}\n${text}`)
 }
 
+async function withBounces(shop, { inbox }) {
+  inbox.replyTo = (to) => (to.endsWith('@exmaple.org') ? 550 : 250)
+  const [legs, phone] = [await shop.route(12, 'K3'), shop.newNumber()]
+  const { token } = await shop.must('POST', 'guest-sessions', { email: 'kim@exmaple.org' }, null)
+  const sold = [await shop.buyFor(token, legs), await sellAtCounter(shop, legs, { email: 'lee@exmaple.org', phone })]
+  for (const each of sold) await until('a bounce', () => shop.listed('failed', each))
+  await shop.becomes('a buyer whose email bounces is listed', () => unreachable(shop, ...legs), [[sold[0].reference, undefined, 'bounced']])
+  shop.check('and sees that on the booking', (await shop.must('GET', `bookings/${sold[0].order_id}`, undefined, token)).guest_email_bounced === true)
+  await shop.announce(legs[0], 'delay', { minutes: 30 })
+  shop.same('one with a number is texted instead', (await shop.sms.message(phone, 1)).variables.reference, sold[1].reference)
+  inbox.replyTo = () => 250
+  await shop.must('POST', `admin/orders/${sold[0].order_id}/confirmations`)
+  await shop.becomes('an email that is accepted ends that', () => unreachable(shop, ...legs), [])
+}
+
 export async function drill(check) {
   const folder = newFolder('reach')
   const [shop, inbox, hook] = [await PhoneShop.open(check, folder), await new Inbox().start(), await new HttpMock(() => ({ status: 204 })).start()]
   try {
     const scene = { tess: await shop.client.signIn('tess'), inbox, hook }
-    for (const step of [withoutProviders, withSms, withEmail]) await step(shop, scene)
+    for (const step of [withoutProviders, withSms, withEmail, withBounces]) await step(shop, scene)
   } finally {
     await shop.close()
     removeFolder(folder)

@@ -16,7 +16,8 @@ std::string_view name_of(reach_channel by) {
 }
 
 std::string_view name_of(unreachable_reason why) {
-  constexpr auto kNames = std::to_array<std::string_view>({"no_email", "no_mail_server", "no_sms"});
+  constexpr auto kNames =
+      std::to_array<std::string_view>({"no_email", "no_mail_server", "no_sms", "bounced"});
   return enum_entry(kNames, why);
 }
 
@@ -26,20 +27,27 @@ reach reach_of(identity const& people,
                outbound::message_subject about) {
   auto profile = people.accounts().profile_of(account);
   if (!profile) return {};
-  auto const has_email = outbound::mail_address_in(profile->email).has_value();
+  auto const email = outbound::mail_address_in(profile->email);
   auto const has_phone = !profile->phone.empty();
-  if (has_email && box != nullptr && box->sends_email()) {
+  auto const can_email = email && box != nullptr && box->sends_email();
+  auto const has_bounced = can_email && box->has_bounced(email->address);
+  if ((!can_email || has_bounced) && has_phone && box != nullptr &&
+      box->sends_text(profile->phone, about)) {
+    return {.by = reach_channel::text,
+            .address = std::move(profile->phone),
+            .speaks = profile->speaks,
+            .has_bounced = has_bounced};
+  }
+  if (can_email) {
     return {.by = reach_channel::email,
             .address = std::move(profile->email),
             .speaks = profile->speaks,
-            .is_unverified = !profile->is_email_confirmed};
-  }
-  if (has_phone && box != nullptr && box->sends_text(profile->phone, about)) {
-    return {
-        .by = reach_channel::text, .address = std::move(profile->phone), .speaks = profile->speaks};
+            .is_unverified = !profile->is_email_confirmed,
+            .has_bounced = has_bounced,
+            .why_not = unreachable_reason::bounced};
   }
   return {.speaks = profile->speaks,
-          .why_not = has_email   ? unreachable_reason::no_mail_server
+          .why_not = email       ? unreachable_reason::no_mail_server
                      : has_phone ? unreachable_reason::no_sms
                                  : unreachable_reason::no_email};
 }

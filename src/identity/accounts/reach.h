@@ -12,7 +12,7 @@ namespace chepiao {
 class identity;
 
 enum class reach_channel : std::uint8_t { email, text, shop };
-enum class unreachable_reason : std::uint8_t { no_email, no_mail_server, no_sms };
+enum class unreachable_reason : std::uint8_t { no_email, no_mail_server, no_sms, bounced };
 
 // Both are stable: they are in the API.
 std::string_view name_of(reach_channel);
@@ -28,9 +28,16 @@ struct reach {
   // The address may be mistyped, so it gets nothing that holds money or opens the account. Never
   // true of a guest, who has no other way to a booking.
   bool is_unverified = false;
-  unreachable_reason why_not{};  // only in the shop
+  // The mail server refuses the email address. If there is no number to text, email is tried
+  // again.
+  bool has_bounced = false;
+  unreachable_reason why_not{};  // unless is_reached()
 
   bool gets_messages() const { return by != reach_channel::shop; }
+  // Whether they are expected to arrive.
+  bool is_reached() const {
+    return by == reach_channel::text || (by == reach_channel::email && !has_bounced);
+  }
 };
 
 // A null box sends nothing. Reads the database, and throws sql::error or corrupt_bytes.

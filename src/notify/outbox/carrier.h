@@ -27,7 +27,7 @@ struct receipt {
   outcome is{};
   std::string said;             // the server's last words, or what went wrong; may name the address
   milliseconds retry_after{0};  // with try_again: the receiver wants no attempt before this delay
-  bool is_gone = false;         // with refused: the address will never take a message again
+  bool is_gone = false;         // with refused: the fault is in the address, not in the message
   obstacle because = obstacle::recipient;
 };
 

@@ -128,6 +128,8 @@ class letter_box {
   virtual bool sends_email() const { return true; }
   // Whether such a message goes to this phone number now.
   virtual bool sends_text(std::string_view /*number*/, message_subject) const { return false; }
+  // Whether the mail server refused this address when it was last tried. Reads the disk.
+  virtual bool has_bounced(std::string const& /*address*/) const { return false; }
   // The callback runs once the letter cannot get lost any more; it is sent later, and again until
   // somebody took it. Refusals: overloaded, storage_full, stopping.
   virtual void post(letter, std::move_only_function<void(result<void>)>) = 0;

@@ -7,6 +7,7 @@
 #include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -42,6 +43,13 @@ CREATE INDEX letters_ready ON letters (state, lane, rank, next_at, id)
   WHERE state = 0 AND is_held = 0;
 CREATE INDEX letters_by_time ON letters (state, next_at);
 CREATE INDEX letters_by_topic ON letters (topic) WHERE topic != 0;
+)sql";
+
+constexpr auto kBounceTable = R"sql(
+CREATE TABLE bounces (
+  address_key INTEGER PRIMARY KEY,
+  at          INTEGER NOT NULL
+) STRICT;
 )sql";
 
 constexpr auto kLetterColumns =
@@ -102,12 +110,13 @@ store_definition outbox_store() {
           .has_personal_data = true,
           .backup = backup_phase::before_journal,
           .depends_on = {"identity.key"},
-          .migrations = {{1, kLetterTables}, {2, kOrderColumns}},
-          .additive_migrations = {{1, 2}},
+          .migrations = {{1, kLetterTables}, {2, kOrderColumns}, {3, kBounceTable}},
+          .additive_migrations = {{1, 3}, {2, 3}},
           .key = [](key_ring const& keys) { return keys.outbox; },
           .encrypted = {{"letters", "content", "'outbox'", "id"},
                         {"letters", "trace", "'outbox'", "id"}},
           .exempt = {{"deleted 3 days after delivery, or 14 days after failure", {"letters"}},
+                     {"deleted with the next delivery, or after 400 days", {"bounces"}},
                      {"one row", {"progress"}}}};
 }
 
@@ -129,6 +138,24 @@ letter_rows::letter_rows(sql::connection db)
                       kLetterColumns))},
       topic_{db_.prepare(fmt::format(
           "SELECT {} FROM letters WHERE topic != 0 AND topic = ? ORDER BY id", kLetterColumns))} {}
+
+void letter_rows::add_bounce(std::int64_t address_key, instant at) {
+  remove_bounce(address_key);
+  run_once(db_, "INSERT INTO bounces (address_key, at) VALUES (?, ?)", address_key, at);
+}
+
+void letter_rows::remove_bounce(std::int64_t address_key) {
+  run_once(db_, "DELETE FROM bounces WHERE address_key = ?", address_key);
+}
+
+void letter_rows::remove_bounces_before(instant at) {
+  run_once(db_, "DELETE FROM bounces WHERE at < ?", at);
+}
+
+bool letter_rows::has_bounce(std::int64_t address_key) {
+  auto row = db_.prepare("SELECT 1 FROM bounces WHERE address_key = ?");
+  return fill(row, address_key).step();
+}
 
 void letter_rows::put(letter_row const& row) {
   put_.bind(1, in_sql(row.id))

@@ -71,6 +71,12 @@ class letter_rows {
   std::optional<std::uint64_t> position();
   void set_position(std::uint64_t);
 
+  // The email addresses that were refused, by a keyed hash. Only outbox.db has this table.
+  void add_bounce(std::int64_t address_key, instant);
+  void remove_bounce(std::int64_t address_key);
+  void remove_bounces_before(instant);
+  bool has_bounce(std::int64_t address_key);
+
   sql::connection& connection() { return db_; }
 
  private:

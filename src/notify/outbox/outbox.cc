@@ -37,6 +37,8 @@ constexpr auto kPageLettersMax = std::size_t{200};
 constexpr auto kRetryDelays = backoff_schedule::exponential(seconds{15}, 4, std::chrono::hours{4});
 constexpr auto kSentKept = std::chrono::days{3};
 constexpr auto kFailedKept = std::chrono::days{14};
+constexpr auto kBounceKept = std::chrono::days{400};  // longer than anything is on sale
+constexpr auto kBounceTopic = "bounce";
 constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
@@ -95,6 +97,12 @@ struct outgoing_email {
   carrier::on_receipt done = {};
 };
 
+// What mail servers have said of addresses since the last commit. Receipts may outlive the outbox.
+struct address_verdicts {
+  std::mutex mutex;
+  std::vector<std::pair<std::int64_t, bool>> is_refused;  // by the address's key, in order
+};
+
 struct outbox::impl {
   impl(std::filesystem::path const& folder, outbox_options o, letter_seal s, carrier& c, clock& t)
       : options{std::move(o)},
@@ -145,6 +153,7 @@ struct outbox::impl {
   email_assets assets;  // constant once it is sending
   std::atomic<bool> is_sending{!options.waits_for_assets};
   std::mutex carrier_mutex;
+  std::shared_ptr<address_verdicts> const verdicts = std::make_shared<address_verdicts>();
 
   mutable std::mutex mutex;  // for the next three
   std::vector<outbox_request> requests;
@@ -219,6 +228,11 @@ bool outbox::impl::commit_requests() {
     auto const guard = std::lock_guard{mutex};
     batch.swap(requests);
   }
+  auto addresses = decltype(verdicts->is_refused){};
+  {
+    auto const guard = std::lock_guard{verdicts->mutex};
+    addresses.swap(verdicts->is_refused);
+  }
   auto const now = time.now();
   auto const is_tidying = now >= tidied_at + kTidyEvery;
   auto outcomes = std::vector<result<void>>{};
@@ -226,14 +240,19 @@ bool outbox::impl::commit_requests() {
     for (auto& request : batch) {
       outcomes.push_back(request.apply());
     }
+    for (auto const& [key, is_refused] : addresses) {
+      is_refused ? queue.rows().add_bounce(key, now) : queue.rows().remove_bounce(key);
+    }
     if (is_tidying) {
+      queue.rows().remove_bounces_before(now - kBounceKept);
       queue.rows().remove_ended(letter_state::sent, now - kSentKept);
       queue.rows().remove_ended(letter_state::failed, now - kFailedKept);
     }
   };
   auto is_durable = false;
   try {
-    queue.commit(batch.empty() && !is_tidying ? nullptr : std::function<void()>{changes});
+    auto const has_changes = !batch.empty() || !addresses.empty() || is_tidying;
+    queue.commit(has_changes ? std::function<void()>{changes} : nullptr);
     is_durable = true;
     tidied_at = is_tidying ? now : tidied_at;
     publish_figures();
@@ -300,6 +319,7 @@ bool outbox::impl::is_to(letter_row const& row, std::string const& address) cons
 void outbox::impl::forget(std::string const& address, instant posted_until) {
   constexpr auto kAtOnce = std::size_t{256};
   constexpr auto kNewest = std::uint64_t{std::numeric_limits<std::int64_t>::max()};
+  queue.rows().remove_bounce(key_of(kBounceTopic, address));
   for (auto const state : {letter_state::waiting, letter_state::failed}) {
     auto page = queue.rows().page(state, kNewest, kAtOnce);
     for (; !page.empty(); page = queue.rows().page(state, page.back().id, kAtOnce)) {
@@ -379,7 +399,12 @@ void outbox::impl::send(outgoing_email& email, std::vector<mail_attachment> file
                         .id = email.head.id,
                         .about = std::move(email.about)};
     auto const guard = std::lock_guard{carrier_mutex};
-    way.carry(std::move(message), [to = email.head.to, done](receipt got) {
+    way.carry(std::move(message), [to = email.head.to, done, seen = verdicts,
+                                   key = key_of(kBounceTopic, email.head.to.address)](receipt got) {
+      if (got.is_gone || got.is == receipt::outcome::taken) {
+        auto const lock = std::lock_guard{seen->mutex};
+        seen->is_refused.emplace_back(key, got.is_gone);
+      }
       got.said = with_masked(std::move(got.said), to);
       (*done)(std::move(got));
     });
@@ -435,6 +460,11 @@ bool outbox::sends_text(std::string_view number, message_subject about) const {
   return provider && provider->accepts(number) &&
          (about == message_subject::booking ||
           (about == message_subject::watch_search && provider->takes_watch_news(number)));
+}
+
+bool outbox::has_bounced(std::string const& address) const {
+  auto const guard = std::lock_guard{impl_->reader_mutex};
+  return impl_->reader.has_bounce(impl_->key_of(kBounceTopic, address));
 }
 
 bool outbox::reaches(std::string_view address) const {

@@ -88,6 +88,7 @@ class outbox final : public letter_box {
   void set_sms(std::shared_ptr<sms_service const>);
   std::shared_ptr<sms_service const> sms_provider() const;
   bool sends_text(std::string_view number, message_subject) const override;
+  bool has_bounced(std::string const& address) const override;
   // Whether messages go to this email address or phone number now.
   bool reaches(std::string_view address) const;
 

@@ -143,7 +143,10 @@ receipt handing_over::failed(no_answer why) const {
       server_->oauth->discard(access_token_);
     }
   }
-  return {.is = verdict.is, .said = std::move(said), .because = verdict.because};
+  return {.is = verdict.is,
+          .said = std::move(said),
+          .is_gone = verdict.is == receipt::outcome::refused && stage() == smtp_stage::recipient,
+          .because = verdict.because};
 }
 
 void handing_over::done(std::expected<int, no_answer> outcome) noexcept {

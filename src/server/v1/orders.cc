@@ -9,6 +9,8 @@
 #include "contract/bookings.h"
 #include "contract/orders.h"
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/reach.h"
+#include "notify/outbox/outbox.h"
 #include "retail/trips/trip_feed.h"
 #include "retail/trips/trip_list.h"
 #include "server/common/caller.h"
@@ -40,6 +42,7 @@ result<contract::Booking> get_own_booking(request_context const& c) {
     if (auto const guest = c.accounts.accounts().profile_of(c.caller)) {
       (guest->address() == guest->email ? out.guest_email : out.guest_phone) = guest->address();
     }
+    if (reach_of(c.accounts, c.outbox, c.caller).has_bounced) out.guest_email_bounced = true;
   }
   return out;
 }

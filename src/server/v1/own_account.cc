@@ -31,7 +31,8 @@ result<contract::Me> get_me(request_context const& c) {
   auto const found = c.accounts.accounts().profile_of(c.caller);
   if (!found) return refuse(refusal_code::unauthenticated);
   auto const channel = [&](outbound::message_subject about) {
-    return name_of(reach_of(c.accounts, c.outbox, c.caller, about).by);
+    auto const me = reach_of(c.accounts, c.outbox, c.caller, about);
+    return name_of(me.is_reached() ? me.by : reach_channel::shop);
   };
   return contract::Me{.account_id = to_hex_id(c.caller),
                       .username = found->username,

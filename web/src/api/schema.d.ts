@@ -11547,6 +11547,8 @@ export interface components {
             former_reference?: string;
             /** @description Where its emails go now. Only for a guest who reads their own booking. */
             guest_email?: string;
+            /** @description Present if the mail server refuses that address. */
+            guest_email_bounced?: boolean;
             /** @description In place of `guest_email`, where its text messages go. */
             guest_phone?: string;
             /** @description By departure. Tickets that the buyer refunded or changed are left out, and so is a change that awaits payment. */
@@ -14858,7 +14860,7 @@ export interface components {
              */
             language: "zh" | "en" | "de" | "fr" | "es";
             /**
-             * @description How news of my bookings reaches me now, beside push channels. With `shop`, nothing is sent.
+             * @description How news of my bookings reaches me now, beside push channels. With `shop`, no email or text arrives.
              * @enum {string}
              */
             reached_by: "email" | "text" | "shop";
@@ -18271,10 +18273,10 @@ export interface components {
             /** @description The buyer's number in E.164 form, if one is known. */
             phone?: string;
             /**
-             * @description `no_sms`: no SMS provider takes the number. `too_long`: a message from staff does not fit in a text.
+             * @description `no_sms`: no SMS provider takes the number. `bounced`: the mail server refuses the address. `too_long`: a message from staff does not fit in a text.
              * @enum {string}
              */
-            reason: "no_email" | "no_mail_server" | "no_sms" | "too_long";
+            reason: "no_email" | "no_mail_server" | "no_sms" | "bounced" | "too_long";
             reference: components["schemas"]["OrderReference"];
         };
         UnreachableBookings: {

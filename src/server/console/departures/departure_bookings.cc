@@ -124,7 +124,7 @@ result<contract::UnreachableBookings> unreachable_bookings(
     if (!found && found.error().code == refusal_code::unknown_departure) continue;
     for (auto const& each : TRY(std::move(found))) {
       if (!examined.insert(each.booking).second) continue;
-      auto const is_listed = !each.buyer.gets_messages();
+      auto const is_listed = !each.buyer.is_reached();
       out.truncated = examined.size() > kBookingsExaminedMax ||
                       (is_listed && out.bookings.size() == kUnreachableListedMax);
       if (out.truncated) return out;

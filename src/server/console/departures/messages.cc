@@ -43,7 +43,7 @@ result<message_audience> audience_of(request_context const& c, departure_message
   auto out = message_audience{};
   for (auto& each : TRY(bookings_of_departure(booking_sources_of(c), message.departure))) {
     auto const is_too_long = is_too_long_for(c, each.buyer, message.text);
-    if (each.buyer.gets_messages() && !is_too_long) {
+    if (each.buyer.is_reached() && !is_too_long) {
       out.reachable.push_back(std::move(each));
       continue;
     }

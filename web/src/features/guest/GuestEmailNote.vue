@@ -23,6 +23,8 @@ const field = useContactField()
 // Staff may have corrected it.
 watch(() => booking.guest_email ?? booking.guest_phone, (current) => current && email.value && current !== email.value && guest.setEmail(booking.booking_id, current), { immediate: true })
 const isPaid = computed(() => ticketedOrders(booking).length > 0)
+// A correction shows here before the booking is loaded again.
+const hasBounced = computed(() => booking.guest_email_bounced && (email.value ?? booking.guest_email) === booking.guest_email)
 // Undefined while the dialog is closed.
 const typed = ref<string>()
 const error = ref<ContactError>()
@@ -39,12 +41,14 @@ watch(typed, () => (error.value = problem.value = undefined))
 </script>
 
 <template>
-  <UiNotice v-if="isPaid || firstOrder(booking).status === 'RESERVED'" class="wrap-anywhere">
+  <UiNotice v-if="isPaid || firstOrder(booking).status === 'RESERVED'" :tone="hasBounced ? 'warn' : 'info'" class="wrap-anywhere">
     <template v-if="email">
       <p v-if="isPhone">{{ $t(isPaid ? 'sms.texted' : 'sms.willText', { phone: email }) }}</p>
+      <p v-else-if="hasBounced">{{ $t('reach.bounced', { email }) }}</p>
       <p v-else>{{ $t(isPaid ? 'guest.emailed' : 'guest.willEmail', { email }) }}</p>
       <button type="button" class="-mb-2 min-h-11 font-medium text-rail underline underline-offset-4" @click="typed = email">{{ $t(isPhone ? 'sms.correct' : 'guest.correct') }}</button>
     </template>
+    <template v-else-if="hasBounced">{{ $t('reach.bounced', { email: booking.guest_email }) }}</template>
     <template v-else>{{ $t(booking.guest_phone ? 'sms.guestOrder' : 'guest.guestOrder') }}</template>
   </UiNotice>
   <UiDialog v-if="typed !== undefined" :heading="$t(isPhone ? 'sms.correct' : 'guest.correct')" @close="typed = undefined">

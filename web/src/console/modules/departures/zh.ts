@@ -183,7 +183,7 @@ export default {
     heading: '以下 {count} 个订单收不到邮件或短信，请自行通知乘客：',
     passengers: '{count} 位乘客',
     noPhone: '未留电话',
-    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', too_long: '内容超出短信长度' },
+    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', bounced: '邮件被退回', too_long: '内容超出短信长度' },
     truncated: '收不到通知的订单未全部列出。',
   },
   manifest: { title: '乘务名单', text: '按席位列出已售车票。PDF 另列各站上下车的席位。下载会记入审计日志。', format: '格式', language: '语言', names: '包含姓名和部分隐藏的证件号码', download: '下载' },
