@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { dateOf, epoch, hour, minute } from '../walk/company.mjs'
 import { parseRide } from '../walk/notation.mjs'
+import { emailOf } from '../walk/people.mjs'
 import { Stage, until } from '../walk/stage.mjs'
 import { attempt, World } from '../walk/world.mjs'
 import { lost } from './grpc-client.mjs'
@@ -41,11 +42,9 @@ class Company extends World {
   }
 
   async lastEmail(buyer, subject) {
-    await until(`an email about ${subject}`, () => {
-      this.stage.mailbox.collect()
-      return this.stage.mailbox.to(buyer).at(-1).subject.includes(subject)
-    })
-    return this.stage.mailbox.to(buyer).at(-1).text.replaceAll(/\s+/g, ' ')
+    const last = () => this.stage.mailbox.to(emailOf(buyer)).at(-1)
+    await until(`an email about ${subject}`, () => last()?.subject.includes(subject))
+    return last().text.replaceAll(/\s+/g, ' ')
   }
 
   services = async () => (await this.call('dispatcher', 'GET', `admin/departures?date=${dateOf(0)}`)).departures.map(({ service }) => service).join()
@@ -160,7 +159,7 @@ export async function drill(check) {
     await stage.open()
     await stage.reset()
     const company = new Company(stage)
-    for (const buyer of ['ann', 'bob']) await company.call(buyer, 'PATCH', 'me', { language: 'en' })
+    await company.call('boss', 'PUT', 'admin/connections/mail', { values: stage.mailbox.settings })
     for (const part of [reliefCoach, spareVehicle, noShow, commandLine, claimByGrpc]) await part(check, company)
     await stage.stop('stop')
     await stage.command('verify')

@@ -1,7 +1,7 @@
 // A data folder with bookings that were paid by card a month ago, and of which only archives and read models are left.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { finishDueJobs } from '../cluster/daily-job.mjs'
 import { Proxy } from '../cluster/proxy.mjs'
@@ -16,9 +16,11 @@ export const password = 'drill-password-1'
 
 export async function startProvider(folder) {
   const provider = new Provider()
-  const file = await provider.start(folder)
+  await provider.start()
   const link = await Proxy.open(Number(new URL(provider.address).port))
-  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(provider.address, `http://127.0.0.1:${link.port}`))
+  const [file, address] = [join(folder, 'payments.toml'), `http://127.0.0.1:${link.port}`]
+  writeFileSync(join(folder, 'secret'), provider.settings.webhook_secrets)
+  writeFileSync(file, `name = "Drill"\naddress = "${address}"\n[stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${address}"\n`)
   return { provider, link, flags: ['--payments', file] }
 }
 

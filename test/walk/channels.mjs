@@ -1,4 +1,4 @@
-// The interfaces that sell, each behind the same few calls. A request is {buyer, rides, party, promo}.
+// The interfaces that sell, each behind the same few calls. A request is {buyer, rides, party, promo, contact}.
 //
 // `offer` returns {total, accept}: the price that the channel names, if it names one, and a function that takes the offer and
 // returns the order. With `paysBy`, that pays for it too. `sells` lists what a channel takes beyond adults on one coach at the
@@ -7,8 +7,9 @@ import { randomUUID } from 'node:crypto'
 import { readOrderPage, ticketText } from '../drill/wire-client.mjs'
 import { dateOf, seatClass } from './company.mjs'
 import { hostOffer } from './host.mjs'
+import { password } from './people.mjs'
 import { kioskOf } from './resellers.mjs'
-import { password, Refusal } from './stage.mjs'
+import { Refusal } from './stage.mjs'
 
 const oneCoach = ['fares', 'types', 'lap', 'extras', 'promo', 'pass']
 const everything = [...oneCoach, 'journeys', 'seats']
@@ -20,7 +21,7 @@ export const orderBody = (world, { buyer, rides, party, promo }) =>
 const quoting = (post) => async (world, request) => {
   const body = orderBody(world, request)
   const { quote, total } = await post(world, request.buyer, 'order-quotes', body)
-  return { total: total.amount, accept: () => post(world, request.buyer, 'orders', { ...body, quote }) }
+  return { total: total.amount, accept: () => post(world, request.buyer, 'orders', { ...body, ...request.contact, quote: world.optional(quote) }) }
 }
 
 /** Keeps the last request that is not a quote, so that a later step can send it again. */
@@ -101,7 +102,7 @@ async function driverOffer(world, { buyer, rides: [ride], party, promo }) {
 
 async function waitlistOffer(world, request) {
   const { legs: [{ product, ...wish }], ...rest } = orderBody(world, request)
-  const order = await postOnce(world, request.buyer, 'waitlist', { wishes: [wish], product, cut_off: '20min', ...rest })
+  const order = await postOnce(world, request.buyer, 'waitlist', { wishes: [wish], product, cut_off: world.optional('20min'), ...rest })
   return { accept: async () => order }
 }
 

@@ -49,7 +49,7 @@ export async function readAutomaticPayments(world) {
   // Agents and kiosks need not claim. Credit for a pass is issued unasked if the booking has no address.
   const isOfAgency = (booking) => Boolean(booking.pnr ?? booking.seller)
   // A reservation at the counter gets the address of the pass's buyer.
-  const hasNoAddress = (booking) => !booking.owner && booking.via !== 'counter'
+  const hasNoAddress = (booking) => !booking.address && booking.via !== 'counter'
   const mayBeUnasked = (booking) => beforeAutomatic || isOfAgency(booking) || (hasNoAddress(booking) && booking.live.some((ticket) => ticket.pass))
   const mayBeLate = (ticket) => tally.delayAt(ticket, ticket.to, 'arrival') > 0 || ticket.replaces.length > 0 || ticket.shift !== shiftOf(tally.edition, ticket)
   const late = [...world.bookings.values()].filter((booking) => mayBeUnasked(booking) && booking.live.some((ticket) => hasArrived(world, ticket) && mayBeLate(ticket)))

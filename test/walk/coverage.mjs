@@ -1,7 +1,6 @@
 // What the walks have exercised: which features met in one booking, and how often each exemption was needed.
 import { extras, fares, promoCodes } from './company.mjs'
 import { exemptions } from './exemptions.mjs'
-import { phoneOf } from './stage.mjs'
 
 const hasTicket = (test) => (booking) => booking.tickets.some(test)
 const hasDiscount = (kind) => ({ view }) => view.orders.some(({ tickets }) => tickets.some((ticket) => ticket.discounts?.some((each) => each.kind === kind)))
@@ -11,7 +10,7 @@ const named = (prefix, names, test) => names.map((name) => [`${prefix}${name}`, 
 const features = [
   ...named('sold by ', ['shop', 'counter', 'reseller', 'grpc', 'waitlist', 'watch', 'driver', 'host', '12306', 'import'], (via) => (booking) => booking.via === via),
   ...named('code ', Object.keys(promoCodes), (code) => (booking) => booking.promo === code),
-  ...named('paid by ', ['balance', 'stripe', 'counter', 'voucher'], (method) => (booking) => method in booking.paid),
+  ...named('paid by ', ['balance', 'sandbox', 'stripe', 'counter', 'voucher'], (method) => (booking) => method in booking.paid),
   ...named('', Object.keys(fares), (fare) => hasTicket((ticket) => ticket.fare === fare)),
   ...named('extra ', Object.keys(extras), (code) => hasTicket((ticket) => ticket.extras.includes(code))),
   ...named('', ['child', 'companion'], (type) => hasTicket((ticket) => ticket.type === type && !ticket.lap)),
@@ -19,7 +18,8 @@ const features = [
   ...named('', ['group', 'return'], hasDiscount),
   ['school', ({ billed }) => billed > 0],
   ['guest', ({ isGuest }) => isGuest],
-  ['phone', ({ owner }) => Boolean(phoneOf(owner))],
+  ['phone', ({ address }) => Boolean(address?.phone)],
+  ['careless', ({ isCareless }) => isCareless],
   ['connection', ({ view }) => view.journeys.some(({ legs }) => legs.length > 1)],
 ]
 const recordedOperations = [

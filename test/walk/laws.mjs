@@ -195,6 +195,10 @@ const noProfit = {
 }
 
 const noTrap = {
+  'nobody pays for a coach that has left': {
+    eachBooking: ({ booking, before }, { tally }) => first(booking.live, (ticket) =>
+      before.tickets.some(({ id, status }) => id === ticket.id && status === 'RESERVED') && tally.hasLeft(ticket) && `${rideText(ticket)} was paid after its departure`),
+  },
   'a step costs its quote': {
     needs: 'settlement',
     check: ({ cost, booking }, { touched }) => differs('cost', booking.net - touched.get(booking).net, cost),
@@ -401,7 +405,7 @@ const nobodyStranded = {
 }
 
 const lastMessage = {
-  'the emails have the tickets, and the last one the right times and seats': {
+  'every buyer has the tickets and the news, and the last message has the right times and seats': {
     needs: 'misbeliefs',
     eachBooking: ({ booking, misbeliefs }) => misbeliefs.get(booking),
   },

@@ -1,28 +1,38 @@
-// The emails of one run, which the server writes into a folder.
-import { readdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+// The company's mail server, which keeps the emails of one run.
+import { MailServer } from '../compat/lib/mail-server.mjs'
 import { decode } from '../drill/guest-mail.mjs'
 
-export class Mailbox {
-  /** By address, oldest first: {subject, text, hasPdf}. */
+export class Mailbox extends MailServer {
+  /** By address, oldest first: {number, subject, text, hasPdf}. */
   #emails = new Map()
+  #decodedCount = 0
 
-  constructor(folder) {
-    this.folder = folder
+  constructor() {
+    super(() => 250)
   }
 
-  /** Empties the folder, of which the server keeps only the newest files. */
-  collect() {
-    for (const name of readdirSync(this.folder).filter((each) => each.endsWith('.eml')).sort()) {
-      const message = readFileSync(join(this.folder, name), 'latin1').replaceAll('\r\n', '\n')
-      rmSync(join(this.folder, name))
+  /** The values of the console's mail section. */
+  get settings() {
+    return { server: `smtp://127.0.0.1:${this.listener.address().port}`, from: 'tickets@example.org', without_tls: 'true' }
+  }
+
+  /** The `number` of the next email. */
+  get count() {
+    return this.#decodedCount + this.delivered.length
+  }
+
+  clear() {
+    this.delivered = []
+    this.attempts = []
+    this.#emails.clear()
+  }
+
+  to(address) {
+    for (const { to, text: message } of this.delivered.splice(0)) {
       const { subject, text, files } = decode(message)
-      const [, user] = /^To: (.*)@/m.exec(message)
-      this.#emails.set(user, [...this.to(user), { subject, text, hasPdf: Object.keys(files).some((file) => file.endsWith('.pdf')) }])
+      if (!this.#emails.has(to)) this.#emails.set(to, [])
+      this.#emails.get(to).push({ number: this.#decodedCount++, subject, text, hasPdf: Object.keys(files).some((file) => file.endsWith('.pdf')) })
     }
+    return this.#emails.get(address) ?? []
   }
-
-  to = (user) => this.#emails.get(user) ?? []
-
-  about = ({ owner, view }) => this.to(owner).filter(({ text }) => text.includes(view.reference))
 }

@@ -1,7 +1,10 @@
 // The order of a run's steps. A plan is a generator that takes the world, and each step is planned when the one before it has run.
+import { Backlog, withTraits } from './carelessness.mjs'
 import { operations } from './operations/index.mjs'
 
 const weighted = Object.entries(operations).flatMap(([name, { weight }]) => Array(Math.round(weight * 20)).fill(name))
+/** How often careless people run out of time. Each deadline costs a restart. */
+const lastMomentsPerStep = 0.003
 const lateAdjustments = ['adjust', 'adjust', 'adjust', 'returnFee', 'reverse', 'correctTender', 'correctCount', 'schoolPays', 'claim', 'claim', 'refundCompensated']
 
 /** Mulberry32. */
@@ -20,25 +23,41 @@ function seeded(seed) {
 class Planner {
   #next = 1
 
-  constructor(world, seed) {
+  /** The company connects its services early in a run of `count` steps, and goes live in its first half. */
+  constructor(world, seed, count) {
     this.world = world
     this.random = seeded(seed)
+    this.backlog = new Backlog(world)
+    const within = (from, to) => count * from + this.random.below(count * (to - from))
+    this.milestones = Object.entries({ connectMail: within(0, 0.25), connectSms: within(0, 0.25), goLive: within(0.1, 0.5) }).sort(([, a], [, b]) => a - b)
+  }
+
+  #numbered = (fields) => JSON.parse(JSON.stringify({ n: fields.n ?? this.#next++, ...fields }))
+
+  /** Nothing if the operation has nothing to do. */
+  #plan(op) {
+    this.world.stepNumber = this.#next
+    const fields = operations[op].plan ? operations[op].plan(this.world, this.random) : {}
+    return fields && this.#numbered({ op, ...fields })
   }
 
   /** Those of the operations that have something to do. */
   * steps(...names) {
     for (const op of names) {
-      const n = this.world.stepNumber = this.#next
-      const fields = operations[op].plan ? operations[op].plan(this.world, this.random) : {}
-      if (!fields) continue
-      ++this.#next
-      yield JSON.parse(JSON.stringify({ n, op, ...fields }))
+      const step = this.#plan(op)
+      if (step) yield step
     }
   }
 
   * randomSteps(count) {
-    const end = this.#next + count
-    while (this.#next < end) yield* this.steps(this.random.pick(weighted))
+    const { world, random, backlog, milestones } = this
+    for (const end = this.#next + count; this.#next < end;) {
+      if (milestones[0]?.[1] <= this.#next) yield* this.steps(milestones.shift()[0])
+      if (random.chance(lastMomentsPerStep)) for (const step of backlog.clear(random)) yield this.#numbered(step)
+      const planned = this.#plan(random.pick(weighted))
+      const step = planned && this.#numbered(withTraits(world, random, planned))
+      if (step && !backlog.takes(step)) yield step
+    }
   }
 
   * lateAdjustments(count) {
@@ -58,7 +77,7 @@ class Planner {
 }
 
 export const randomSteps = (seed, count) => function* (world) {
-  const planner = new Planner(world, seed)
+  const planner = new Planner(world, seed, count)
   yield* planner.movingIn()
   yield* planner.randomSteps(count)
   yield* planner.ending(count / 25)
@@ -66,7 +85,7 @@ export const randomSteps = (seed, count) => function* (world) {
 
 /** The company works at the end of each of twelve months, so that it sells trips of the next. */
 export const yearOfSteps = (seed, count) => function* (world) {
-  const planner = new Planner(world, seed)
+  const planner = new Planner(world, seed, count)
   yield* planner.movingIn()
   for (let month = 0; month < 12; ++month) {
     if (month > 0) {

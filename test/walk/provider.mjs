@@ -1,11 +1,9 @@
 // A payment provider with Stripe's protocol. It keeps its own record of what each payment brought and returned.
 import { createHmac, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
 import http from 'node:http'
-import { join } from 'node:path'
 
-export const secret = 'k'.repeat(32)
+export const secret = `whsec_${'k'.repeat(32)}`
 
 const returnedOf = ({ refunds }) => [...refunds.values()].reduce((total, refund) => total + refund.amount, 0)
 
@@ -16,11 +14,10 @@ function notice(type, object, now) {
 }
 
 export class Provider {
-  /** By the server's payment id: {amount, isPaid, refunds, reversed}. */
+  /** By the server's payment id: {amount, isPaid, isExpired, refunds, reversed}. */
   payments = new Map()
 
-  /** Returns the file for `serve --payments`. */
-  async start(folder) {
+  async start() {
     const server = http.createServer(async (request, response) => {
       let body = ''
       for await (const part of request) body += part
@@ -30,11 +27,11 @@ export class Provider {
     })
     await once(server.listen(0, '127.0.0.1').unref(), 'listening')
     this.address = `http://127.0.0.1:${server.address().port}`
-    const file = join(folder, 'payments.toml')
-    writeFileSync(join(folder, 'secret'), secret)
-    writeFileSync(file, `name = "Walk"\naddress = "${this.address}"
-      [stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${this.address}"\n`)
-    return file
+  }
+
+  /** The values of the console's Stripe section. */
+  get settings() {
+    return { secret_key: 'sk_live_walk', webhook_secrets: secret, address: this.address }
   }
 
   #answer({ method, headers }, path, form) {
@@ -50,12 +47,13 @@ export class Provider {
     const id = form.get('client_reference_id') ?? path.split('/')[4]
     if (!id) return { data: [...this.payments.keys()].map((each) => this.#session(each)) }
     if (!this.payments.has(id)) this.payments.set(id, { amount: Number(form.get('line_items[0][price_data][unit_amount]')), refunds: new Map() })
+    if (path.endsWith('/expire')) this.payments.get(id).isExpired = true
     return this.#session(id)
   }
 
   #session(id) {
-    const { amount, isPaid } = this.payments.get(id)
-    const state = isPaid ? { status: 'complete', payment_status: 'paid' } : { status: 'open' }
+    const { amount, isPaid, isExpired } = this.payments.get(id)
+    const state = isPaid ? { status: 'complete', payment_status: 'paid' } : { status: isExpired ? 'expired' : 'open' }
     return { id, client_reference_id: id, url: `${this.address}/pay/${id}`, amount_total: amount, currency: 'eur', payment_intent: id, ...state }
   }
 

@@ -49,7 +49,7 @@ const reasons = {
   not_assigned: someRide((tally, ride) => tally.hasLeft(ride) || ride.day >= tally.today + 7),
   not_on_sale: isBeyondPresale,
   not_on_sale_yet: isBeyondPresale,
-  waitlist_closed: someRide((tally, ride) => tally.timeLeft(ride) < 20 * minute),
+  waitlist_closed: ({ tally, isCareless }, { rides }) => tally.timeLeft(rides[0]) < (isCareless ? 6 * hour : 20 * minute),
   on_board_sale_too_early: someRide((tally, ride) => tally.timeLeft(ride) > 24 * hour),
   too_many_waiting: (world, { buyer }) => world.open.filter(({ via, owner }) => via === 'waitlist' && owner === buyer).length >= 6,
   promo_code_below_minimum: (world, request) => !reachesMinimum(ticketsOf(world, request), request.promo),

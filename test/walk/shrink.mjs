@@ -1,13 +1,12 @@
 // The shrinker: leaves out steps and their details for as long as the script fails in the same way.
+import { optionalFields } from './carelessness.mjs'
 import { scriptedSteps } from './plans.mjs'
 import { walk } from './walk.mjs'
-
-const optionalFields = ['promo', 'voucher', 'namesSeats', 'asCredit', 'without', 'moveTo', 'keys', 'routes', 'split']
 
 const runsOf = (step) => JSON.stringify(step).match(/\d+@\d+/g) ?? []
 
 function* simpler(step) {
-  for (const field of optionalFields) if (field in step) yield { ...step, [field]: undefined }
+  for (const field of [...optionalFields, 'careless']) if (field in step) yield { ...step, [field]: undefined }
   if (step.party?.includes(',')) yield { ...step, party: step.party.replace(/,[^,]*$/, '') }
   if (step.party?.includes('.')) yield { ...step, party: step.party.replace(/\.\w+/g, '') }
 }
@@ -28,7 +27,7 @@ export async function shrink(stage, failure, replaysMax) {
   const isOwn = (step) => step === last || bookingOf(step) === failure.booking || bookingOf(step) === last.booking
   const runs = new Set(failure.script.filter(isOwn).flatMap(runsOf))
   const isNear = (step) => runsOf(step).some((run) => runs.has(run))
-  const isSetting = (step) => ['restart', 'weeksLater', 'nextMonth', 'closeMonths', 'editTax', 'import', 'editTimes', 'editRate', 'pass', 'voucher'].includes(step.op) || (step.run && isNear(step))
+  const isSetting = (step) => ['connectMail', 'connectSms', 'goLive', 'verifyEmail', 'restart', 'weeksLater', 'nextMonth', 'closeMonths', 'editTax', 'import', 'editTimes', 'editRate', 'pass', 'voucher'].includes(step.op) || (step.run && isNear(step))
   const neighbours = new Set(failure.script.filter(isNear).map(bookingOf))
   for (const isKept of [() => false, isSetting, (step) => isSetting(step) || neighbours.has(bookingOf(step))]) {
     if (await keepIfItFails(failure.script.filter((step) => isOwn(step) || isKept(step)))) break

@@ -1,7 +1,7 @@
 // The real program with the company's data, a test clock and a client for each interface.
 import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { cpSync, mkdirSync, rmSync } from 'node:fs'
+import { cpSync, rmSync } from 'node:fs'
 import https from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -15,23 +15,18 @@ import { SmsProviders } from '../sms/providers.mjs'
 import { writeSelfSigned } from '../support/self_signed.mjs'
 import { compensationScheme, dailyLimits, dateOf, driversOf, epoch, feedServices, firstFeed, hour, invoiceSettings, minute, promoCodes, roles, writeFeed } from './company.mjs'
 import { Mailbox } from './mailbox.mjs'
+import { addressOf, customers, emailOf, isGuest, isNewcomer, languageOf, office, password } from './people.mjs'
 import { Provider } from './provider.mjs'
 import { RealtimeSource } from './realtime-source.mjs'
 import { firstTerms, kiosks } from './resellers.mjs'
 import { schoolTerms } from './school.mjs'
 import { enrolTerminal } from './tasks.mjs'
 
-export const customers = ['ann', 'bob', 'cyd']
-/** The account for which the agency's host session buys. */
-export const office = 'office'
 export const openingBalance = 100_000_000
-export const password = 'drill-password-1'
 export const recoveryKey = '0123456789abcdef0123456789abcdef'
 /** Services leave on multiples of five minutes. The clock stays between those, so a run does not depend on its speed. */
 export const startTime = epoch + 6 * hour + minute
 
-/** Every third guest has a mobile number instead of an email address. @param {string} name */
-export const phoneOf = (name) => (/^guest\d+$/.test(name) && name.slice(5) % 3 === 0 ? `+491511${name.slice(5).padStart(7, '0')}` : undefined)
 export const translatedStop = { code: 'ALD', source: 'Stop ALD', text: 'Haltestelle Altdorf' }
 
 /** An answer that says no, with its stable code. */
@@ -42,11 +37,13 @@ export class Refusal extends Error {
   }
 }
 
+export class Timeout extends Error {}
+
 /** Polls for something that the server does in the background. */
 export async function until(what, probe) {
   const deadline = performance.now() + 30_000
   for (let interval = 1; !(await probe()); interval = Math.min(2 * interval, 32)) {
-    if (performance.now() > deadline) throw new Error(`waited in vain for ${what}`)
+    if (performance.now() > deadline) throw new Timeout(`waited in vain for ${what}`)
     await pause(interval)
   }
 }
@@ -56,7 +53,7 @@ export class Stage {
   data = join(this.folder, 'data')
   /** The folder for an off-site copy. */
   copy = join(this.folder, 'copy')
-  mailbox = new Mailbox(join(this.folder, 'mail'))
+  mailbox = new Mailbox()
   provider = new Provider()
   sms = new SmsProviders()
   realtime = new RealtimeSource()
@@ -64,21 +61,19 @@ export class Stage {
   /** By service: what its departure ids begin with. */
   prefixes = {}
 
-  /** Sets the company up once. Each run then starts from a copy. */
+  /** Sets the company up once, in test mode and with nothing connected. Each run then starts from a copy. */
   async open() {
     const nextPort = await reservePorts()
     const [grpcPort, wirePort, port] = [nextPort(), nextPort(), nextPort()]
     // The server's own certificate would be dated by the test clock.
     const { certificate, key } = writeSelfSigned(this.folder)
     this.wireAddress = [wirePort, certificate, { host: 'localhost' }]
-    this.payments = await this.provider.start(this.folder)
-    this.server = new Server(this.data, '--payments', this.payments, '--grpc', `127.0.0.1:${grpcPort}`,
+    await Promise.all([this.provider.start(), this.mailbox.start(), this.sms.start()])
+    this.server = new Server(this.data, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
-      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1', '--clock-gap-days', '90',
-      '--mail-server', this.mailbox.folder, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
+      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1', '--clock-gap-days', '90', '--site', 'https://tickets.example.org')
     this.server.port = port
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
-    mkdirSync(this.mailbox.folder)
     this.clock = new Clock(startTime - 5 * minute)
     await this.import(firstFeed)
     await this.#start()
@@ -86,7 +81,6 @@ export class Stage {
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
     await this.call('finance', 'PUT', 'admin/compensation/scheme', compensationScheme)
     await this.call('boss', 'PATCH', 'admin/catalog/settings', { values: invoiceSettings })
-    await this.call('boss', 'PUT', 'admin/connections/sms', { values: { ...(await this.sms.start()).settings('twilio'), countries: 'DE' } })
     await this.call('boss', 'PUT', 'admin/translations/de', { source: translatedStop.source, text: translatedStop.text })
     this.schoolNumber = (await this.call('finance', 'POST', 'admin/billing-accounts', schoolTerms)).number
     const { accounts } = await this.call('finance', 'GET', 'admin/accounting/chart')
@@ -102,15 +96,12 @@ export class Stage {
     this.firstTokens = this.tokens
   }
 
+  #register(username) {
+    return this.call(null, 'POST', 'accounts', { username, password, email: emailOf(username), language: languageOf(username) })
+  }
+
   async #createAccounts() {
-    for (const username of ['boss', 'relief', office, ...customers, ...roles]) {
-      await this.call(null, 'POST', 'accounts', { username, password, email: `${username}@example.org` })
-    }
-    await until('the links that confirm the addresses', () => {
-      this.mailbox.collect()
-      return customers.every((name) => this.mailbox.to(name).length > 0)
-    })
-    for (const name of customers) await this.call(name, 'POST', 'email-confirmations', { token: /#(\S+)/.exec(this.mailbox.to(name)[0].text)[1] })
+    for (const username of ['boss', 'relief', office, ...customers, ...roles]) await this.#register(username)
     await this.command('staff', 'appoint', 'boss')
     for (const role of roles) await this.call('boss', 'PUT', 'admin/grants', { username: role, role })
     await this.call('boss', 'PUT', 'admin/grants', { username: 'relief', role: 'driver' })
@@ -128,9 +119,8 @@ export class Stage {
 
   async reset() {
     await this.stop('kill')
-    for (const folder of [this.data, this.copy, this.mailbox.folder]) removeFolder(folder)
-    mkdirSync(this.mailbox.folder)
-    this.mailbox = new Mailbox(this.mailbox.folder)
+    for (const folder of [this.data, this.copy]) removeFolder(folder)
+    this.mailbox.clear()
     cpSync(`${this.data}-template`, this.data, { recursive: true })
     this.tokens = new Map(this.firstTokens)
     this.provider.payments.clear()
@@ -157,13 +147,11 @@ export class Stage {
   async restoreFrom(source) {
     await this.stop('kill')
     removeFolder(this.data)
-    await this.command('restore', source, '--payments', this.payments)
+    await this.command('restore', source)
     await this.#start()
   }
 
   async #start() {
-    // Emails are sorted by the time in their names, and a start can set the test clock back by a moment.
-    this.mailbox.collect()
     this.server.env = this.clock.environment()
     await this.server.start()
     this.http = new Client(this.server.port)
@@ -205,10 +193,11 @@ export class Stage {
 
   hasSession = (name) => this.tokens.get(name)?.endsAt > this.clock.now() + 10 * minute
 
-  /** Signs in when there is no session, or it is about to end. A name that begins with "guest" checks out as one. */
+  /** Signs in when there is no session, or it is about to end. A guest checks out instead, and a newcomer registers first. */
   async token(name) {
     if (!this.hasSession(name)) {
-      const request = name.startsWith('guest') ? ['guest-sessions', phoneOf(name) ? { phone: phoneOf(name) } : { email: `${name}@example.org` }] : ['sessions', { username: name, password }]
+      if (isNewcomer(name) && !this.tokens.has(name)) await this.#register(name)
+      const request = isGuest(name) ? ['guest-sessions', { ...addressOf(name), language: languageOf(name) }] : ['sessions', { username: name, password }]
       const session = await this.call(null, 'POST', ...request)
       this.tokens.set(name, { token: session.token, endsAt: Date.parse(session.expires_at) })
     }

@@ -2,6 +2,7 @@
 import { readAutomaticPayments } from './compensation.mjs'
 import { exemptions } from './exemptions.mjs'
 import { checks } from './laws.mjs'
+import { recordNews } from './messages.mjs'
 import { operations } from './operations/index.mjs'
 import { remember, settle } from './settlement.mjs'
 import { attempt, World } from './world.mjs'
@@ -37,6 +38,8 @@ async function take(world, step, observer) {
   if (step.booking && !booking) return undefined
   world.touched.clear()
   world.currentBooking = step.booking ?? step.n
+  world.isCareless = step.careless
+  const since = { email: world.stage.mailbox.count, text: world.stage.sms.sent.length }
   // Operations catch the refusals that they expect.
   const { answer, refusal } = await attempt(Promise.resolve(operations[step.op].run(world, step, booking)))
   const outcome = refusal ? { brokenOffer: refusal } : answer
@@ -47,6 +50,7 @@ async function take(world, step, observer) {
   if (event.quote) event.settlement = settle(world, event)
   const failure = judge(world, event, observer)
   remember(world, event)
+  recordNews(world, event, since)
   observer?.took(event, world)
   return failure
 }

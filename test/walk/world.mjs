@@ -3,6 +3,7 @@ import { recordSales } from './books/sales.mjs'
 import { dateOf, day, epoch, pass, rateOf, seatClass, shiftOf } from './company.mjs'
 import { readPnr } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
+import { addressOf, isGuest, isNewcomer } from './people.mjs'
 import { isExplained } from './refusals.mjs'
 import { payOnAccount } from './resellers.mjs'
 import { chargeSchool } from './school.mjs'
@@ -38,10 +39,13 @@ export class Booking {
   billed = 0
   /** By order: see books/sales.mjs. */
   sales = new Map()
+  /** See messages.mjs. */
+  news = []
   features = new Set()
 
-  /** `id` is the number of the step that made it. Staff read a booking that has no `owner`. */
+  /** `id` is the number of the step that made it. Staff read a booking that has no `owner`. Messages go to its `address`. */
   constructor(fields) {
+    this.address = fields.owner && addressOf(fields.owner)
     Object.assign(this, fields)
   }
 
@@ -62,7 +66,12 @@ export class Booking {
   }
 
   get isGuest() {
-    return Boolean(this.owner?.startsWith('guest'))
+    return isGuest(this.owner)
+  }
+
+  /** Whether its owner has no balance. */
+  get paysOnline() {
+    return this.isGuest || isNewcomer(this.owner)
   }
 
   get isWaiting() {
@@ -107,6 +116,11 @@ export class World {
   /** By month: the `chart` at its closing, and the `digests` of its first export. */
   closedMonths = new Map()
   watchJobs = new Set()
+  /** The sections of the console that are connected: "mail" and "sms". */
+  connected = new Set()
+  isLive = false
+  /** The accounts that have verified their email address. */
+  verified = new Set()
   /** The ids of the tickets that have got compensation. */
   compensated = new Set()
   /** The ids of the tickets that a driver has marked as absent. */
@@ -140,8 +154,11 @@ export class World {
     product: ride.fare, seats: ride.seats?.map((seat) => ({ coach: '01', seat })),
   })
 
+  /** For a field that a request can do without. A careless step leaves it out. */
+  optional = (value) => (this.isCareless ? undefined : value)
+
   passenger = ({ who, type, lap, extras, hasPass }, buyer) => ({
-    name: `${who}o Lee`, type, on_lap: lap || undefined, pass_id: hasPass ? this.passes.get(buyer).reference : undefined,
+    name: `${who}o Lee`, type: type === 'adult' ? this.optional(type) : type, on_lap: lap || undefined, pass_id: hasPass ? this.passes.get(buyer).reference : undefined,
     extras: extras.length > 0 ? extras.map((code) => ({ code })) : undefined,
   })
 
@@ -203,6 +220,7 @@ export class World {
       ticket.isContinuation = known.get(ticket.id)?.isContinuation ?? (Boolean(whole) && shown.leg > 1)
       const divided = isReissued ? original?.partOf ?? whole : undefined
       ticket.partOf = divided && { ...divided, extras: divided.extras.filter((code) => ticket.extras.includes(code)) }
+      ticket.wasRunning = this.tally.runs(ticket)
       ticket.isVeryLate = known.get(ticket.id)?.isVeryLate
       ticket.isOwed = original?.isOwed
       ticket.takesNoRide = original?.takesNoRide || (Boolean(whole?.pass) && !ticket.isContinuation && ticket.to !== whole.to)
@@ -221,13 +239,14 @@ export class World {
     for (const booking of bookings) await this.read(booking, options)
   }
 
-  /** Pays what is due. `method` is "balance", "stripe", "counter", "school" or a kiosk's "account". */
+  /** Pays what is due. `method` is "balance", "online", "counter", "school" or a kiosk's "account". */
   async pay(booking, order, method) {
     if (method === 'account') return payOnAccount(this, booking, order)
     if (method === 'school') return chargeSchool(this, booking, order)
     const path = `orders/${order.order_id}/payments`
+    if (method === 'online') method = order.due.amount === 0 ? 'balance' : this.isLive ? 'stripe' : 'sandbox'
     if (method === 'counter') await this.call('clerk', 'POST', `admin/${path}`, { method })
-    else if (method === 'balance' || order.due.amount === 0) await this.call(booking.owner, 'POST', path, { method: 'balance' })
+    else if (method !== 'stripe') await this.call(booking.owner, 'POST', path, { method })
     else booking.payments.push(await this.payByCard(booking.owner, order))
     booking.notePayment(method, order.due.amount)
   }

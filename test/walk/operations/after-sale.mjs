@@ -21,9 +21,9 @@ async function quoteByRequest(world, booking, { kind, given, rides, body }, { vi
   const sent = isOnOrder ? { ...rest, ...legs?.[0] } : body
   const quote = await post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined })
   async function take() {
-    const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? quote.quote })
+    const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? world.optional(quote.quote) })
     if (order.due && abandons) return post(world, booking.owner, `orders/${order.order_id}/cancel`, {}).then(() => 'abandoned')
-    return order.due && world.pay(booking, order, isCounter ? (booking.billed > 0 ? 'school' : 'counter') : via === 'reseller' ? 'account' : booking.isGuest || booking.paid.stripe ? 'stripe' : 'balance')
+    return order.due && world.pay(booking, order, isCounter ? (booking.billed > 0 ? 'school' : 'counter') : via === 'reseller' ? 'account' : booking.paysOnline || booking.paid.stripe || booking.paid.sandbox ? 'online' : 'balance')
   }
   return { ...quote, take }
 }
@@ -120,7 +120,8 @@ export const afterSale = {
         abandons: (tickets.via === 'shop' && random.chance(0.05)) || undefined,
       }
     }),
-    run: (world, step, booking) => change(world, step, booking, booking.select(step), step.to.map(parseRide)),
+    // Without its fare, a change to the same ride asks for nothing.
+    run: (world, step, booking) => !step.to.some((text) => step.on.includes(text)) && change(world, step, booking, booking.select(step), step.to.map(parseRide)),
   },
 
   seat: {

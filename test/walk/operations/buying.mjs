@@ -1,45 +1,59 @@
 // Operations that make a booking, in any channel, and that pay for or cancel it.
 import { channels, orderBody } from '../channels.mjs'
 import { dateOf, pass, seatClass } from '../company.mjs'
+import { channelOf } from '../messages.mjs'
 import { parseParty, parseRide } from '../notation.mjs'
+import { addressOf, carefulCustomers, carelessCustomer, customers, isGuest, languageOf, office } from '../people.mjs'
 import { kioskOf, openAccount } from '../resellers.mjs'
-import { customers, office } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 import { bookedRide, someFare, someParty, somePromo, someRide, someRoute, wheelchairJourney, withFare } from './choices.mjs'
+
+function someBuyer(world, random, via) {
+  if (via === 'shop' && random.chance(0.16)) return `${random.chance(0.8) ? 'guest' : 'newcomer'}${world.stepNumber}`
+  return { host: office, 12306: customers[0] }[via] ?? (random.chance(0.07) ? carelessCustomer : random.pick(carefulCustomers))
+}
+
+/** Before the company is live, most of what is bought online is a test. */
+const onlineOrBalance = (world, random, buyer) => (!customers.includes(buyer) || random.chance(world.isLive ? 0.1 : 0.4) ? 'online' : 'balance')
+
+export const planPayment = (world, random, { id, owner, seller }) =>
+  ({ booking: id, pay: owner ? onlineOrBalance(world, random, owner) : seller && random.chance(0.7) ? 'account' : 'counter' })
 
 function planPurchase(world, random, via, route) {
   if (!route) return undefined
   const { isCounter, largestParty, sells } = channels[via]
-  const isGuest = via === 'shop' && random.chance(0.12)
-  const buyer = { host: office, 12306: customers[0] }[via] ?? (isGuest ? `guest${world.stepNumber}` : random.pick(customers))
+  const buyer = someBuyer(world, random, via)
   const fare = someFare(random, isCounter)
   return {
     via, buyer,
     rides: route.map((ride) => withFare(ride, sells.includes('fares') && (random.chance(0.7) ? fare : someFare(random, isCounter)))),
     party: someParty(random, sells, { hasPass: world.passes.has(buyer), largest: largestParty }),
     promo: sells.includes('promo') ? somePromo(random) : undefined,
+    contact: ['counter', 'reseller'].includes(via) && random.chance(0.4) ? `visitor${world.stepNumber}` : undefined,
     byTask: (via === 'host' && random.chance(0.6)) || undefined,
     namesSeats: (sells.includes('seats') && random.chance(0.1)) || undefined,
     voucher: sells.includes('journeys') && random.chance(0.1) ? random.pick([...world.vouchers.keys()]) : undefined,
-    pay: random.chance(0.05) ? undefined : via === 'counter' && random.chance(0.4) ? 'school' : isCounter ? 'counter' : via === 'reseller' ? 'account' : isGuest || random.chance(0.1) ? 'stripe' : 'balance',
+    pay: random.chance(0.05) ? undefined : via === 'counter' && random.chance(0.4) ? 'school' : isCounter ? 'counter' : via === 'reseller' ? 'account' : onlineOrBalance(world, random, buyer),
   }
 }
 
-/** Undefined if the step needs a pass that a shortened script no longer buys, or an extra departure that its day does not have. */
+/** Undefined if the step needs a pass that a shortened script no longer buys, an extra departure that its day does not have, or a way to reach a guest. */
 function requestOf(world, step) {
   const party = parseParty(step.party)
   if (party.some((person) => person.hasPass) && !world.passes.has(step.buyer)) return undefined
   if (!step.rides.map(parseRide).every(world.tally.exists)) return undefined
+  if (isGuest(step.buyer) && !channelOf(world, { address: addressOf(step.buyer) })) return undefined
   const seated = party.filter((person) => !person.lap).length
   const rides = step.rides.map(parseRide).map((ride) => {
     const free = world.tally.freeSeats(ride)
     return step.namesSeats && free.length >= seated ? { ...ride, seats: free.slice(-seated) } : ride
   })
-  return { via: step.via, buyer: step.buyer, rides, party, promo: step.promo, byTask: step.byTask }
+  const contact = step.contact && { ...addressOf(step.contact), language: languageOf(step.contact) }
+  return { via: step.via, buyer: step.buyer, rides, party, promo: step.promo, byTask: step.byTask, contact }
 }
 
 const bookingFields = (step, request) => ({
-  id: step.n, via: step.via, promo: step.promo, request, wish: request.rides[0],
+  id: step.n, via: step.via, promo: step.promo, request, wish: request.rides[0], isCareless: step.careless, ...(step.contact && { address: addressOf(step.contact) }),
   ...(step.via === 'reseller' ? { seller: kioskOf(step.buyer) } : { owner: channels[step.via].isCounter ? undefined : step.buyer }),
 })
 
@@ -145,7 +159,7 @@ export const buying = {
     weight: 3,
     plan(world, random) {
       const booking = someUnpaid(world, random)
-      return booking && { booking: booking.id, pay: booking.isGuest ? 'stripe' : booking.owner ? 'balance' : booking.seller && random.chance(0.7) ? 'account' : 'counter' }
+      return booking && planPayment(world, random, booking)
     },
     async run(world, step, booking) {
       if (!booking.unpaidOrder) return undefined
@@ -171,7 +185,7 @@ export const buying = {
 
   pass: {
     weight: 0.6,
-    plan: (world, random) => ({ buyer: random.pick(customers), pay: random.pick(['balance', 'stripe']) }),
+    plan: (world, random) => ({ buyer: random.pick(customers), pay: random.pick(['balance', 'online']) }),
     async run(world, { n, buyer, pay }) {
       const order = await world.call(buyer, 'POST', 'card-orders', { product: pass.code, holder: { name: 'Ao Lee' } })
       const booking = world.newBooking({ id: n, via: 'shop', owner: buyer, reference: order.order_id, cardPrice: pass.product.amount })

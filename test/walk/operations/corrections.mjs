@@ -1,9 +1,9 @@
 // Operations on money that has been paid: gift cards, reversals at the provider, voids, and refunds by staff at any time.
 import { giftCard, pass } from '../company.mjs'
 import { rideText } from '../notation.mjs'
+import { customers } from '../people.mjs'
 import { sum } from '../prices.mjs'
 import { giveAway, returnedTo, someStaff } from '../staff.mjs'
-import { customers } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 
 const paidBookings = (world) => [...world.bookings.values()].filter((booking) => !booking.unpaidOrder && !booking.isWaiting)
@@ -13,6 +13,7 @@ export const corrections = {
     weight: 0.4,
     plan: (world, random) => ({ buyer: random.pick(customers) }),
     async run(world, { n, buyer }) {
+      if (!world.isLive) return undefined
       const order = await world.call(buyer, 'POST', 'card-orders', { product: giftCard.code })
       const payment = await world.payByCard(buyer, order)
       const { code } = await world.call(buyer, 'GET', `orders/${order.order_id}/voucher`)
@@ -42,7 +43,7 @@ export const corrections = {
     async run(world, { n, buyer }) {
       const order = await world.call(buyer, 'POST', 'card-orders', { product: pass.code, holder: { name: 'Ao Lee' } })
       const booking = world.newBooking({ id: n, via: 'shop', owner: buyer, reference: order.order_id, cardPrice: 0, fees: pass.product.amount })
-      await world.pay(booking, order, 'stripe')
+      await world.pay(booking, order, 'online')
       const { register_id: id } = await world.registered({ code: order.reference })
       await world.call('finance', 'POST', `admin/vouchers/${id}/void`, {})
       await world.read(booking)

@@ -1,7 +1,7 @@
 // Operations with which staff move money that no booking has: vouchers, balances and the cash in a drawer.
 import { pass } from '../company.mjs'
+import { customers } from '../people.mjs'
 import { giveAway, someStaff } from '../staff.mjs'
-import { customers } from '../stage.mjs'
 import { attempt } from '../world.mjs'
 
 /** The spending of a request that has no reason to be refused but its employee. */

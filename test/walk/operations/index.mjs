@@ -23,9 +23,10 @@ import { realtime } from './realtime.mjs'
 import { recovery } from './recovery.mjs'
 import { resellers } from './resellers.mjs'
 import { school } from './school.mjs'
+import { settingUp } from './setting-up.mjs'
 import { travel } from './travel.mjs'
 
 export const operations = {
   ...buying, ...passes, ...afterSale, ...compensation, ...corrections, ...goodwill, ...mail, ...operator, ...catalog, ...reading, ...realtime, ...recovery,
-  ...resellers, ...travel, ...agents, ...parties, ...partyWatch, ...accounting, ...school, ...movingIn, ...calendar,
+  ...resellers, ...travel, ...agents, ...parties, ...partyWatch, ...accounting, ...school, ...movingIn, ...calendar, ...settingUp,
 }

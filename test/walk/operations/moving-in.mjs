@@ -1,12 +1,12 @@
 // Operations that import bookings, passes and vouchers from the company's former system.
 import { dateOf, pass } from '../company.mjs'
 import { parseParty, parseRide } from '../notation.mjs'
+import { addressOf, customers, emailOf } from '../people.mjs'
 import { fullPrice, sum, ticketsFor } from '../prices.mjs'
-import { customers, Refusal } from '../stage.mjs'
+import { Refusal } from '../stage.mjs'
 import { someRoute, withFare } from './choices.mjs'
 
 const decimal = (amount) => (amount / 100).toFixed(2)
-const emailOf = (buyer) => (buyer ? `${buyer}@example.org` : '')
 
 function send({ call }, { kind, rows }) {
   const text = [Object.keys(rows[0]), ...rows.map(Object.values)].map((cells) => `${cells}\n`).join('')
@@ -21,10 +21,13 @@ async function importFile(world, n, file, value) {
   return { figures: [[`the import of ${file.kind}`, [imported, added, existing, shown.amount], [true, 1, 0, value]]] }
 }
 
-/** Staff find it by its former reference. */
-async function readImported(world, formerReference, value, fields) {
+/** Staff find it by its former reference. It joins the buyer's account only if that has verified its address. */
+async function readImported(world, formerReference, value, { buyer, ...fields }) {
   const { orders: [order] } = await world.call('clerk', 'POST', 'admin/order-searches', { q: formerReference })
-  const booking = world.newBooking({ ...fields, via: 'import', reference: order.order_id, importedOn: world.tally.today, importedValue: value })
+  const booking = world.newBooking({
+    ...fields, via: 'import', reference: order.order_id, importedOn: world.tally.today, importedValue: value,
+    owner: world.verified.has(buyer) ? buyer : undefined, address: buyer && addressOf(buyer),
+  })
   booking.notePayment('counter', value)
   await world.read(booking)
   return booking
@@ -47,18 +50,18 @@ export const movingIn = {
       const reference = `OLD-B${n}`
       const rows = tickets.map((ticket) => ({
         reference, date: dateOf(ticket.day), service: ticket.service, from: ticket.from, to: ticket.to, fare: ticket.fare,
-        name: `${ticket.who}o Lee`, passenger_type: ticket.type, price: decimal(fullPrice(ticket)), email: emailOf(buyer),
+        name: `${ticket.who}o Lee`, passenger_type: ticket.type, price: decimal(fullPrice(ticket)), email: buyer ? emailOf(buyer) : '',
       }))
       const value = sum(tickets, fullPrice)
       const event = await importFile(world, n, { kind: 'bookings', rows }, value)
-      return { ...event, request, booking: event.figures && await readImported(world, reference, value, { id: n, owner: buyer, request, wish: rides[0] }) }
+      return { ...event, request, booking: event.figures && await readImported(world, reference, value, { id: n, buyer, request, wish: rides[0] }) }
     },
   },
 
   importPass: {
     weight: 0.2,
-    plan: (world, random) => ({ buyer: random.pick(customers), rides: 1 + random.below(pass.product.rides) }),
-    async run(world, { n, buyer, rides }) {
+    plan: (world, random) => ({ buyer: random.pick(customers), ridesLeft: 1 + random.below(pass.product.rides) }),
+    async run(world, { n, buyer, ridesLeft: rides }) {
       const reference = `OLD-P${n}`
       const row = {
         reference, product: pass.code, name: 'Ao Lee', price: decimal(pass.product.amount), first_day: dateOf(world.tally.today), rides_left: rides, email: emailOf(buyer),
@@ -66,7 +69,8 @@ export const movingIn = {
       const value = pass.product.amount * rides / pass.product.rides
       const { figures, refusal } = await importFile(world, n, { kind: 'passes', rows: [row] }, value)
       if (refusal) throw refusal
-      world.passes.set(buyer, await readImported(world, reference, value, { id: n, owner: buyer, cardPrice: value, passRides: rides }))
+      const booking = await readImported(world, reference, value, { id: n, buyer, cardPrice: value, passRides: rides })
+      if (booking.owner) world.passes.set(buyer, booking)
       return { figures }
     },
   },

@@ -23,7 +23,7 @@ export const planDisruption = (more) => (world, random) => {
   return { run: rideText(ride), ...more(random, ride, others.filter(() => random.chance(0.5)).map(runOf)) }
 }
 
-export const moveTo = (world, step) => ({ move_to: (step.moveTo ?? []).map(parseRide).map(world.departureId) })
+export const moveTo = (world, step) => ({ move_to: step.moveTo?.map(parseRide).map(world.departureId) })
 const passengers = (world, step) => ({ ...moveTo(world, step), keep_tickets: step.keeps })
 const planPassengers = (random, ride, others) => ({ moveTo: others, keeps: random.chance(0.4) || undefined })
 
@@ -51,10 +51,17 @@ export function clockAt(time) {
   return { day: Math.floor(minutes / 1440), at: new Date(minutes * minute).toISOString().slice(11, 16) }
 }
 
+export const timeOf = (step) => epoch + step.day * day + Date.parse(`1970-01-01T${step.at}Z`)
+
 export async function passTime(world, step) {
   const { open, tally } = world
-  await world.stage.restartAt(epoch + step.day * day + Date.parse(`1970-01-01T${step.at}Z`), step.how)
-  const isDue = (time) => Date.parse(time) < tally.now()
+  // A deposit is due after 30 minutes, which would be in the middle of a later step.
+  const isNearDeadline = (time) => open.some(({ unpaidOrder }) => Math.abs(Date.parse(unpaidOrder?.hold_expires_at) - time - minute) <= minute)
+  let time = timeOf(step)
+  if (time <= tally.now()) return undefined
+  while (isNearDeadline(time)) time += 5 * minute
+  await world.stage.restartAt(time, step.how)
+  const isDue = (deadline) => Date.parse(deadline) < tally.now()
   await until('holds, waitlist requests and kept tickets to end', async () => {
     await world.readAll(open)
     return !open.some((booking) => isDue(booking.unpaidOrder?.hold_expires_at) || (booking.isWaiting && isDue(booking.view.orders[0].waits_for.ends_at))
@@ -119,7 +126,6 @@ export const operator = {
   restart: {
     weight: 0.3,
     plan({ tally }, random) {
-      // Not 30 minutes, after which a deposit is due.
       const time = tally.now() + random.pick([5, 20, 65, 125, 185, 245, 305]) * minute
       const isEvening = (time - epoch) % day > 19 * 60 * minute
       return { ...clockAt(time + (isEvening ? 600 * minute : 0)), how: random.chance(0.9) ? 'kill' : 'stop' }

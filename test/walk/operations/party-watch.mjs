@@ -2,7 +2,7 @@
 import { dateOf, feedServices, hour, seatClass } from '../company.mjs'
 import { parseRide, rideText } from '../notation.mjs'
 import { latestArrival, PartyJob } from '../party-jobs.mjs'
-import { customers } from '../stage.mjs'
+import { customers } from '../people.mjs'
 import { attempt } from '../world.mjs'
 import { bookedRide } from './choices.mjs'
 

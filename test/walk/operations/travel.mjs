@@ -77,7 +77,7 @@ export const travel = {
       const ride = random.pick(coming)
       return ride && { ...clockAt(tally.departs(ride) + random.pick([5, 20, 65]) * minute), how: 'kill' }
     },
-    run: (world, step) => epoch + step.day * dayLength + Date.parse(`1970-01-01T${step.at}Z`) > world.tally.now() && passTime(world, step),
+    run: passTime,
   },
 
   breakdown: { weight: 1.5, plan: planBreakdown, run: breakDown },

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { until } from '../../../test/cluster/wait.mjs'
 import { newFolder, removeFolder } from '../../../test/drill/server.mjs'
-import { Mailbox } from '../../../test/walk/mailbox.mjs'
+import { MailFolder } from '../../../test/support/mail-folder.mjs'
 import { visible } from '../browser.mjs'
 import { openOwnDeparture } from './driver.steps.mjs'
 import { cameraFlags, holdToCamera } from './fake-camera.mjs'
@@ -33,7 +33,7 @@ export async function startServer() {
   }
   for (const [name, rows] of Object.entries(files)) writeFileSync(join(feed, name), `${rows.join('\n')}\n`)
   const server = await startWithFeed({ feed, flags: ['--mail-server', mail, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org'] })
-  return { ...server, mailbox: new Mailbox(mail), stop: () => server.stop().finally(() => removeFolder(folder)) }
+  return { ...server, mailbox: new MailFolder(mail), stop: () => server.stop().finally(() => removeFolder(folder)) }
 }
 
 export default async function ({ open, step, t, server, language }) {

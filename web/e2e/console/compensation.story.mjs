@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { until } from '../../../test/cluster/wait.mjs'
 import { password, runOn, sell, startProvider } from '../../../test/drill/old-bookings.mjs'
 import { importLine, newFolder, run, Server } from '../../../test/drill/server.mjs'
-import { Mailbox } from '../../../test/walk/mailbox.mjs'
+import { MailFolder } from '../../../test/support/mail-folder.mjs'
 import { visible } from '../browser.mjs'
 import { signInToApi } from './harness.mjs'
 import { startPrepared } from './server.mjs'
@@ -14,7 +14,7 @@ export async function startServer() {
   const folder = newFolder('console')
   importLine(folder, { seats: 100, files: { 'network.toml': 'name = "Drill line"\ncurrency = "EUR"\nzone = "Asia/Shanghai"\n' } })
   const { provider, flags } = await startProvider(folder)
-  const mailbox = new Mailbox(join(folder, 'mail'))
+  const mailbox = new MailFolder(join(folder, 'mail'))
   mkdirSync(mailbox.folder)
   const server = new Server(join(folder, 'data'), ...flags, '--mail-server', mailbox.folder, '--mail-from', 'tickets@example.org', '--site', 'https://tickets.example.org')
   const emailTo = async (user, pattern) => {

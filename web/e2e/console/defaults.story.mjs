@@ -27,7 +27,7 @@ const placeOf = ({ tickets: [{ departure_id: departure, coach, seat }] }) => ({ 
 export async function startServer() {
   const folder = newFolder('defaults')
   const provider = new Provider()
-  const [program, smtp] = await Promise.all([startProgram({ empty: true }), startSmtpServer(), provider.start(folder)])
+  const [program, smtp] = await Promise.all([startProgram({ empty: true }), startSmtpServer(), provider.start()])
   return {
     ...program, folder, smtp, provider,
     async stop() {
