@@ -8,7 +8,7 @@ import { Proxy } from '../cluster/proxy.mjs'
 import { until } from '../cluster/wait.mjs'
 import { Clock, day } from '../compat/lib/clock.mjs'
 import { query } from '../compat/lib/sqlite.mjs'
-import { Provider } from '../walk/provider.mjs'
+import { Provider, secret } from '../walk/provider.mjs'
 import { Client, departureOn, order } from './client.mjs'
 import { importLine, run, Server } from './server.mjs'
 
@@ -19,7 +19,7 @@ export async function startProvider(folder) {
   await provider.start()
   const link = await Proxy.open(Number(new URL(provider.address).port))
   const [file, address] = [join(folder, 'payments.toml'), `http://127.0.0.1:${link.port}`]
-  writeFileSync(join(folder, 'secret'), provider.settings.webhook_secrets)
+  writeFileSync(join(folder, 'secret'), secret)
   writeFileSync(file, `name = "Drill"\naddress = "${address}"\n[stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${address}"\n`)
   return { provider, link, flags: ['--payments', file] }
 }

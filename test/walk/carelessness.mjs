@@ -2,6 +2,7 @@
 import { minute, stations } from './company.mjs'
 import { parseRide, rideText } from './notation.mjs'
 import { planPayment } from './operations/buying.mjs'
+import { canPayLate } from './operations/late-payment.mjs'
 import { clockAt, timeOf } from './operations/operator.mjs'
 import { isCareless } from './people.mjs'
 
@@ -45,12 +46,15 @@ export class Backlog {
   /** A hold has the deadline that the server has stated. */
   #deadline(step) {
     const { bookings, tally } = this.world
-    if (step.op === 'pay') return Date.parse(bookings.get(step.booking).unpaidOrder?.hold_expires_at)
+    if (['pay', 'payLate'].includes(step.op)) return Date.parse(bookings.get(step.booking).unpaidOrder?.hold_expires_at)
     const [ride] = (step.rides ?? step.on ?? []).map(parseRide)
-    return ride && tally.exists(ride) ? tally.departs(ride) : NaN
+    return ride && tally.exists(ride) ? tally.salesEnd(ride, step.via) : NaN
   }
 
   #lastMoment = (step) => clockAt(this.#deadline(step) - 2 * minute)
+
+  /** A late payment lets its deadline pass, so it follows the others of that moment. */
+  #rank = (step) => timeOf(this.#lastMoment(step)) + Number(step.op === 'payLate')
 
   /** Returns whether the step is put off. */
   takes(step) {
@@ -64,14 +68,15 @@ export class Backlog {
   * clear(random) {
     const { world } = this
     for (;;) {
-      for (const booking of world.open.filter(({ isCareless: isLate, unpaidOrder }) => isLate && unpaidOrder && !this.#triedOrders.has(unpaidOrder.order_id))) {
+      for (const booking of world.open.filter((each) => each.isCareless && each.unpaidOrder && !this.#triedOrders.has(each.unpaidOrder.order_id))) {
         this.#triedOrders.add(booking.unpaidOrder.order_id)
-        this.#steps.push({ op: 'pay', ...planPayment(world, random, booking), careless: true })
+        const isLate = canPayLate(world, booking) && random.chance(0.25)
+        this.#steps.push({ ...(isLate ? { op: 'payLate', booking: booking.id } : { op: 'pay', ...planPayment(world, random, booking) }), careless: true })
       }
-      this.#steps = this.#steps.filter((step) => this.#deadline(step) > world.tally.now()).sort((a, b) => this.#deadline(a) - this.#deadline(b))
+      this.#steps = this.#steps.filter((step) => this.#deadline(step) > world.tally.now()).sort((a, b) => this.#rank(a) - this.#rank(b))
       const step = this.#steps.shift()
       if (!step) return
-      if (timeOf(this.#lastMoment(step)) > world.tally.now()) yield { op: 'restart', ...this.#lastMoment(step), how: 'kill' }
+      if (step.op !== 'payLate' && timeOf(this.#lastMoment(step)) > world.tally.now()) yield { op: 'restart', ...this.#lastMoment(step), how: 'kill' }
       yield step
     }
   }

@@ -48,9 +48,7 @@ export async function readAutomaticPayments(world) {
   const { tally, beforeAutomatic } = world
   // Agents and kiosks need not claim. Credit for a pass is issued unasked if the booking has no address.
   const isOfAgency = (booking) => Boolean(booking.pnr ?? booking.seller)
-  // A reservation at the counter gets the address of the pass's buyer.
-  const hasNoAddress = (booking) => !booking.address && booking.via !== 'counter'
-  const mayBeUnasked = (booking) => beforeAutomatic || isOfAgency(booking) || (hasNoAddress(booking) && booking.live.some((ticket) => ticket.pass))
+  const mayBeUnasked = (booking) => beforeAutomatic || isOfAgency(booking) || (!booking.address && booking.live.some((ticket) => ticket.pass))
   const mayBeLate = (ticket) => tally.delayAt(ticket, ticket.to, 'arrival') > 0 || ticket.replaces.length > 0 || ticket.shift !== shiftOf(tally.edition, ticket)
   const late = [...world.bookings.values()].filter((booking) => mayBeUnasked(booking) && booking.live.some((ticket) => hasArrived(world, ticket) && mayBeLate(ticket)))
   if (late.length > 0) await runReview(world)
@@ -59,7 +57,7 @@ export async function readAutomaticPayments(world) {
     const before = booking.compensation
     booking.compensation = (await world.call('clerk', 'GET', `admin/bookings/${booking.reference}/compensation`)).paid.amount
     if (booking.compensation !== before) await Promise.all([readCompensatedTickets(world, booking), world.read(booking)])
-    const isUnasked = (own) => beforeAutomatic?.has(booking) === false || isOfAgency(booking) || (hasNoAddress(booking) && own.every((ticket) => ticket.pass))
+    const isUnasked = (own) => beforeAutomatic?.has(booking) === false || isOfAgency(booking) || (!booking.address && own.every((ticket) => ticket.pass))
     const isOver = (own) => isUnasked(own) && tally.arrives(own.at(-1)) + 30 * minute <= tally.now()
     // A check-in after the review waits for the departure to close, which may be just after this review.
     const [least, most] = [({ id, checkedIn }) => checkedIn && !world.lateCheckIns.has(id), (ticket) => ticket.checkedIn || tally.isClosed(ticket)]

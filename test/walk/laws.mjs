@@ -7,12 +7,14 @@ import { channels } from './channels.mjs'
 import { driversOf, extras, fares, feeFreeDelayMinutes, hour, rateOf, services } from './company.mjs'
 import { pnrMismatch } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
+import { usableTickets } from './operations/setting-up.mjs'
 import { partyJobChecks } from './party-jobs.mjs'
 import { directPrice, listPrice, refundPercent, share, sum, ticketsFor } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
 import { limitOf, usedToday } from './staff.mjs'
 import { translatedStop } from './stage.mjs'
 import { isHeld, overlaps, stopIndex } from './tally.mjs'
+import { refundsByVoucher } from './vouchers.mjs'
 import { isSameRide } from './world.mjs'
 
 const differs = (what, found, expected) => JSON.stringify(found) !== JSON.stringify(expected)
@@ -42,7 +44,7 @@ const stock = {
   "an extra's seat goes to its holder first, and to anybody else last": {
     eachBooking(event, { tally, touched }) {
       const [kept] = extras.wheelchair.seats
-      const hadSeat = (ticket) => event.before.tickets.some((old) => isSameRide(old, ticket)
+      const hadSeat = (ticket) => [...event.before.tickets, ...event.booking.formerHold ?? []].some((old) => isSameRide(old, ticket)
         || (ticket.replaces.includes(old.id) && old.who === ticket.who && old.seat === ticket.seat))
       // A disruption frees seats party by party, and the waitlist gets them as they come.
       const given = (event.disrupted && event.booking.via === 'waitlist' ? [...touched.values()] : [event.before]).flatMap(({ tickets }) => tickets.filter(isHeld))
@@ -74,14 +76,20 @@ const stock = {
   'a pass gives no more than its rides': {
     eachBooking: (event, world) => first(newlyHeld(event), (ticket) => ticket.pass && above('rides', world.ticketsOnPass(ticket.pass).length, world.ridesOf(ticket.pass))),
   },
-  'a void or reversed voucher pays for nothing': {
+  'a void or reversed voucher pays for nothing, nor a test voucher in a live shop': {
     eachBooking: (event) => isFirstSale(event) && event.booking.spentDeadVoucher && 'it was taken',
   },
-  'a reversed pass pays for no new booking': {
-    eachBooking: (event, world) => isFirstSale(event) && first(event.booking.tickets, (ticket) => ticket.pass && world.isPassReversed(ticket.pass) && 'it was taken'),
+  'an ended pass pays for no new booking': {
+    eachBooking: (event, world) => isFirstSale(event) && first(newlyHeld(event), (ticket) => ticket.pass && world.isPassEnded(ticket.pass) && 'it was taken'),
   },
   'only a coach that runs and has not left is sold': {
     eachBooking: (event, { tally }) => first(newlyPlaced(event), (ticket) => !tally.isOnSale(ticket) && `${rideText(ticket)} was sold`),
+  },
+  'the web sells nothing after its cut-off': {
+    eachBooking(event, { tally }) {
+      const via = isFirstSale(event) ? event.booking.via : event.settlement && event.booking.id === event.step.booking && event.request.via
+      return via && first(newlyHeld(event), (ticket) => tally.isOnSale(ticket) && !tally.isSoldBy(ticket, via) && `${rideText(ticket)} was sold by ${via}`)
+    },
   },
   'a blocked coach gives no seat to anybody new': {
     eachBooking: (event, { tally }) => first(newlyPlaced(event), (ticket) => ticket.seat && tally.blocked.has(runOf(ticket))
@@ -90,9 +98,9 @@ const stock = {
   },
 }
 
-const misListed = ({ ride: { from, to, day }, listing }, { tally }) => first(tally.rides(from, to, day), (ride) => {
+const misListed = ({ ride: { from, to, day }, via = 'shop', listing }, { tally }) => first(tally.rides(from, to, day), (ride) => {
   const row = listing.find(({ service }) => service === ride.service)
-  if (!tally.isOnSale(ride)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
+  if (!tally.isSoldBy(ride, via)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
   if (!row) return `${rideText(ride)} is not listed`
   return below('seats', row.free, tally.certainSeats(ride)) || above('seats', row.free, tally.freeSeats(ride).length)
     || (row.departs && differs(`time of ${rideText(ride)}`, row.departs, tally.departs(ride)))
@@ -114,6 +122,7 @@ const oneAnswer = {
     needs: 'listing',
     check: misListed,
   },
+  'a username, a verified address and a linked phone open the same account': { needs: 'signIn', check: ({ signIn }) => differs('account', signIn.opened, signIn.expected) },
   'a PNR equals its booking': { eachBooking: ({ booking }, world) => booking.pnr && pnrMismatch(booking, world) },
   'a ticket shows the expected time': {
     eachBooking: ({ booking }, { tally }) => first(booking.live.filter((ticket) => !tally.hasLeft(ticket) && !ticket.isUnseated), (ticket) =>
@@ -195,9 +204,10 @@ const noProfit = {
 }
 
 const noTrap = {
-  'nobody pays for a coach that has left': {
+  'nobody pays for a seat after its sales have ended': {
     eachBooking: ({ booking, before }, { tally }) => first(booking.live, (ticket) =>
-      before.tickets.some(({ id, status }) => id === ticket.id && status === 'RESERVED') && tally.hasLeft(ticket) && `${rideText(ticket)} was paid after its departure`),
+      before.tickets.some(({ id, status }) => id === ticket.id && status === 'RESERVED') && tally.timeLeft(ticket) < ticket.cutOff
+      && `${rideText(ticket)} was paid after ${tally.hasLeft(ticket) ? 'its departure' : 'the cut-off'}`),
   },
   'a step costs its quote': {
     needs: 'settlement',
@@ -250,7 +260,24 @@ const noTrap = {
   },
 }
 
+const unusedTickets = ({ tally, compensated }, tickets) =>
+  tickets.filter((ticket) => ticket.status === 'TICKETED' && !ticket.checkedIn && !compensated.has(ticket.id) && !tally.hasLeft(ticket))
+
 const money = {
+  'a reversal ends the unused tickets if it leaves less than half of their price paid, and otherwise none': {
+    needs: 'reversal',
+    eachBooking({ booking, before, reversal }, world) {
+      const [had, has] = [before, booking].map(({ tickets }) => unusedTickets(world, tickets))
+      const [paid, price] = [reversal.get(booking), sum(had, (ticket) => ticket.price)]
+      const kept = had.filter((ticket) => !(2 * Math.max(0, paid) < price) && !(ticket.pass && world.isPassEnded(ticket.pass) && reversal.has(world.passOf(ticket.pass))))
+      return (had.length > 0 && differs(`tickets for ${price}, with ${paid} paid`, has.map(describe), kept.map(describe)))
+        || (paid <= 0 && !booking.isSold && before.net > 0 && 'it is still open')
+    },
+  },
+  'no refund of a ticket goes to a void voucher': {
+    eachBooking: ({ booking: { voucher, view }, before }) => voucher?.voidAs && !voucher.isReversed && before.tickets.some(({ status }) => status === 'TICKETED')
+      && differs('refunded to it', refundsByVoucher(view).get(voucher.voidAs), refundsByVoucher(before.view).get(voucher.voidAs)),
+  },
   'a booking shows what was paid for it': {
     eachBooking: ({ booking }) => differs('paid', booking.view.money.paid.amount, sum(Object.values(booking.paid))),
   },
@@ -335,6 +362,7 @@ const staff = {
     check: ({ spending: { movedEarly = 0, isRefused, amount } }) => differs('moved', movedEarly, 0) || (isRefused && differs('moved', amount, 0)),
   },
   'nobody spends their own goodwill': { needs: 'spentOwnVoucher', check: ({ spentOwnVoucher }) => spentOwnVoucher && 'it was taken' },
+  "only its seller reads a gift card's code, and only to hand it over": { needs: 'readCode', check: ({ readCode }) => differs('shown', ...readCode) },
   'a driver reports a delay only around the run': {
     needs: 'reportedByDriver',
     check: ({ reportedByDriver: run }, { tally }) => above('time until the start', tally.scheduled(run, services[run.service][0].station) - tally.now(), 3 * hour),
@@ -470,9 +498,32 @@ const decisionsStay = {
   'a repeated import changes no booking': { needs: 'importedAgain', eachBooking: isChanged },
 }
 
+const safeDefaults = {
+  'a booking has test money or real money, never both': { eachBooking: ({ booking }) => booking.isTest && booking.hasRealMoney && `it has ${JSON.stringify(booking.paid)}` },
+  'the sandbox is only for those who test, and only until the company is live': { needs: 'testPayment', check: ({ testPayment }) => differs('accepted', ...testPayment) },
+  'going live ends test mode': { needs: 'wentLive', check: ({ wentLive }) => wentLive.isTestMode && 'it is still on' },
+  'going live ends every test booking, and no other': {
+    needs: 'wentLive',
+    eachBooking: (event, world) => (event.booking.isTest
+      ? differs('tickets', usableTickets(world, event.booking.tickets).map(describe), []) || (!event.booking.isSold && 'it is still open')
+      : event.before.tickets.length > 0 && isChanged(event)),
+  },
+}
+
+const noSurprise = {
+  'going live shows the test tickets that it ends': { needs: 'wentLive', check: ({ wentLive }) => differs('tickets', wentLive.shown, wentLive.testTickets) },
+  'staff see who gets no email or text, with their phone numbers': {
+    needs: 'unreachable',
+    check: ({ unreachable }) => first(unreachable, ({ booking, shown, expected }) => !booking.hasFailed && shown !== expected
+      && { booking, text: differs(`the number of booking ${booking.id} by ${booking.via}`, shown, expected) }),
+  },
+  'an account says how it is reached': { needs: 'reachedBy', check: ({ reachedBy }) => differs('channel', ...reachedBy) },
+}
+
 const byLaw = {
   Stock: stock, 'One answer': oneAnswer, 'The word holds': wordHolds, 'No profit': noProfit, 'No trap': noTrap, 'Money is conserved': { ...money, ...accounts, ...staff },
   'Nobody is stranded': nobodyStranded, 'The last message is true': lastMessage, 'The past stays': pastStays, 'Decisions stay': decisionsStay,
+  'Defaults are safe': safeDefaults, 'No surprise': noSurprise,
 }
 
 export const checks = Object.entries(byLaw).flatMap(([law, named]) => Object.entries(named).map(([name, check]) => ({ law, name, ...check })))

@@ -1,18 +1,35 @@
 // What each buyer must have been told about a booking, on the channel that they had at that time.
 import { minute } from './company.mjs'
 import { rideText, runOf } from './notation.mjs'
+import { mobileOf } from './people.mjs'
 
 // Nobody is told that a delay has moved by less than 15 minutes, and of the walk's delays only 15 and 25 are so close.
 const untoldMinutes = { 15: [10], 25: [-10] }
 const clockTime = (time) => new Date(time + 8 * 60 * minute).toISOString().slice(11, 16)
-const saysCancelled = /cancel|has changed|no longer|only as far|change at|停运|取消|有变动|不再停靠|只能到|换乘/i
-const offersCompensation = /^(You are due|您可领取)/
+/** By kind of news: what its headline says, in English or in the company's German. */
+const headlines = {
+  cancelled: /cancel|has changed|no longer|only as far|change at|fällt|hat sich geändert|Kein Halt|endet in|umsteigen/i,
+  refunded: /refund|credit|cancel|Erstattung|Guthaben|storniert|entwertet|fällt/i,
+}
+const offersCompensation = /^(You are due|Ihnen stehen)/
+
+const phoneOf = ({ linked }, { address, owner }) => (linked.has(owner) ? mobileOf(owner) : address?.phone)
 
 /** "email", "text" or "shop", or nothing for a buyer who cannot be reached. */
-export function channelOf({ connected }, { address = {}, owner, isGuest }) {
-  if (address.email && connected.has('mail')) return 'email'
-  if (address.phone && connected.has('sms')) return 'text'
-  return owner && !isGuest ? 'shop' : undefined
+export function channelOf(world, booking) {
+  if (booking.address?.email && world.connected.has('mail')) return 'email'
+  if (phoneOf(world, booking) && world.connected.has('sms')) return 'text'
+  return booking.owner && !booking.isGuest ? 'shop' : undefined
+}
+
+/** The bookings on a departure that get no email or text, with their phone numbers: as the dispatcher is `shown` them, and as `expected`. */
+export async function findUnreachable(world, run) {
+  const { bookings } = await world.call('dispatcher', 'POST', 'admin/unreachable-bookings', { departure_ids: [world.departureId(run)] })
+  const shown = new Map(bookings.map(({ reference, phone }) => [reference, phone ?? null]))
+  const expected = [...world.bookings.values()].filter(({ live }) => live.some((ticket) => runOf(ticket) === runOf(run)))
+  return expected.map((booking) => ({
+    booking, shown: shown.get(booking.view.reference), expected: ['email', 'text'].includes(channelOf(world, booking)) ? undefined : phoneOf(world, booking) ?? null,
+  }))
 }
 
 const isAhead = (tally, ticket) => tally.isOnSale(ticket) && !ticket.checkedIn && !ticket.isUnseated
@@ -21,14 +38,13 @@ const isAhead = (tally, ticket) => tally.isOnSale(ticket) && !ticket.checkedIn &
 export function recordNews(world, { disrupted }, since) {
   const { tally } = world
   for (const [booking, before] of world.touched) {
-    // The agent has notices of its own.
-    if (booking.pnr) continue
     const had = before.tickets.filter(({ status }) => status === 'TICKETED')
     const oldOf = (ticket) => had.find(({ id }) => id === ticket.id)
     const news = {
       issued: booking.live.filter((ticket) => !oldOf(ticket)),
       retimed: booking.live.filter((ticket) => isAhead(tally, ticket) && oldOf(ticket)?.expected > tally.now() && Math.abs(ticket.expected - oldOf(ticket).expected) > 15 * minute),
       cancelled: had.filter((old) => disrupted && runOf(old) === runOf(disrupted) && old.wasRunning && !tally.runs(old) && !old.checkedIn && old.expected > tally.now()),
+      refunded: disrupted ? [] : had.filter((old) => booking.tickets.some(({ id, status }) => id === old.id && status === 'REFUNDED')),
     }
     const channel = channelOf(world, booking)
     for (const [kind, [ticket]] of Object.entries(news)) if (ticket) booking.news.push({ kind, ticket, channel, since: since[channel] })
@@ -37,11 +53,16 @@ export function recordNews(world, { disrupted }, since) {
 
 const timesOf = (tally, ticket) => [0, ...untoldMinutes[tally.delay(ticket)] ?? []].map((minutes) => clockTime(tally.departs(ticket) + minutes * minute))
 
+/** `messages` are {number, headline}. */
+function unsaidIn(messages, news) {
+  const unsaid = news.find(({ kind, since }) => kind in headlines && !messages.some(({ number, headline }) => number >= since && headlines[kind].test(headline)))
+  return unsaid && `no message says that ${rideText(unsaid.ticket)} is ${unsaid.kind}:\n${messages.map(({ headline }) => headline).join('\n')}`
+}
+
 function wrongInEmails({ tally, stage }, booking, news) {
   const emails = stage.mailbox.to(booking.address.email).filter(({ text }) => text.includes(booking.view.reference))
-  const unsaid = news.find(({ kind, since }) => kind === 'cancelled' && !emails.some(({ number, subject }) => number >= since && saysCancelled.test(subject)))
-  if (unsaid) return `no email says that ${rideText(unsaid.ticket)} is cancelled`
-  if (booking.live.length === 0) return undefined
+  const unsaid = unsaidIn(emails.map(({ number, subject }) => ({ number, headline: subject })), news)
+  if (unsaid || booking.live.length === 0) return unsaid
   if (news.some(({ kind }) => kind === 'issued') && !emails.some(({ hasPdf }) => hasPdf)) return 'no email has the tickets'
   // The offer of compensation speaks only of journeys that are over.
   const text = emails.findLast(({ subject }) => !offersCompensation.test(subject))?.text ?? ''
@@ -49,14 +70,14 @@ function wrongInEmails({ tally, stage }, booking, news) {
   return untold && `${rideText(untold)} leaves at ${timesOf(tally, untold)[0]} with seat ${untold.seat}, but the last email says:\n${text}`
 }
 
-function wrongInTexts({ stage }, booking, news) {
-  const texts = stage.sms.sent.map((message, number) => ({ ...message, number })).filter(({ to, text }) => to === booking.address.phone && text.includes(booking.view.reference))
-  const unsaid = news.find(({ kind, since }) => kind === 'cancelled' && !texts.some(({ number, text }) => number >= since && saysCancelled.test(text)))
-  if (unsaid) return `no text says that ${rideText(unsaid.ticket)} is cancelled`
-  return !texts.some(({ text }) => text.includes('#token=')) && 'no text leads to the booking'
+function wrongInTexts(world, booking, news) {
+  const texts = world.stage.sms.sent.flatMap(({ to, text }, number) => (to === phoneOf(world, booking) && text.includes(booking.view.reference) ? { number, headline: text } : []))
+  if (!texts.some(({ headline }) => headline.includes(booking.owner && !booking.isGuest ? 'https://' : '#token='))) return 'no text leads to the booking'
+  const untold = news.find(({ kind, ticket, since }) => kind === 'retimed' && !texts.some(({ number, headline }) => number >= since && headline.includes(clockTime(ticket.expected))))
+  return untold ? `no text says that ${rideText(untold.ticket)} leaves at ${clockTime(untold.ticket.expected)}:\n${texts.map(({ headline }) => headline).join('\n')}` : unsaidIn(texts, news)
 }
 
-const noticeKinds = { cancelled: ['moved', 'refunded', 'not_running'], retimed: ['delayed', 'schedule_changed', 'reseated'] }
+const noticeKinds = { cancelled: ['moved', 'refunded', 'not_running'], retimed: ['delayed', 'connection_missed', 'schedule_changed', 'reseated'] }
 
 async function wrongInShop({ call }, booking, news) {
   let unsaid = news.filter(({ kind }) => kind in noticeKinds)

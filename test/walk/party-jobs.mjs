@@ -48,7 +48,7 @@ export class PartyJob {
 
   async #hasSeats(world) {
     const { tally } = world
-    if (this.left.length === 0 || !tally.isOnSale(this.ride) || tally.arrives(this.ride) > this.arrivesBy) return false
+    if (this.left.length === 0 || !tally.isSoldBy(this.ride, 'watch') || tally.arrives(this.ride) > this.arrivesBy) return false
     const { refusal } = await attempt(world.call(this.owner, 'POST', 'order-quotes', this.body(world, this.left.slice(0, this.fewest))))
     // The reason for the refusal may be an order that is not listed yet.
     const { from, to } = this.ride
@@ -61,7 +61,7 @@ export class PartyJob {
     const reason = shown.news.at(-1).why?.code
     const unnamed = this.left.filter((who) => !waiting.includes(who))
     const hasNoTrain = shown.status === 'STOPPED' && (reason === 'watched_trains_removed' || !world.tally.runs(this.ride))
-    if (hasNoTrain || world.tally.hasLeft(this.ride)) return undefined
+    if (hasNoTrain || world.tally.salesEnd(this.ride, 'watch') < world.tally.now()) return undefined
     if (unnamed.length > 0) return `the job is ${shown.status}, and does not name ${unnamed} as left`
     if (this.people.some((who, i) => (shown.party[i].status === 'ORDERED') !== (this.ordersFor(who) > 0))) return `the job and its orders differ: ${JSON.stringify(shown.party)}`
     if (shown.status !== 'WATCHING') return this.left.length > 0 && `the job is ${shown.status}, and ${this.left} have no ticket`
@@ -69,7 +69,7 @@ export class PartyJob {
   }
 
   #whatIsUnsaid({ tally }, shown) {
-    if (shown.status !== 'WATCHING' || tally.hasLeft(this.ride)) return undefined
+    if (shown.status !== 'WATCHING' || tally.salesEnd(this.ride, 'watch') < tally.now()) return undefined
     if (!tally.runs(this.ride)) return `the job still watches ${rideText(this.ride)}, which is cancelled`
     const delay = Math.max(...[[this.ride.from, 'departure'], [this.ride.to, 'arrival']].map(([stop, event]) => tally.delayAt(this.ride, stop, event)))
     const said = shown.disruptions?.[0].delay_minutes ?? 0

@@ -17,11 +17,12 @@ export const isNewcomer = (name) => Boolean(name?.startsWith('newcomer'))
 export const isCareless = (name) => name === carelessCustomer || isNewcomer(name) || (isGuest(name) && numberOf(name) % 4 === 0)
 
 export const emailOf = (name) => `${name}@example.org`
+export const mobileOf = (name) => (customers.includes(name) ? `+4915120000${100 + customers.indexOf(name)}` : `+491511${String(numberOf(name)).padStart(7, '0')}`)
 
 /** The `email` or `phone` that a person gives. Every third one without an account has only a mobile number. */
 export function addressOf(name) {
   const hasOnlyPhone = /^(guest|visitor)/.test(name) && numberOf(name) % 3 === 0
-  return hasOnlyPhone ? { phone: `+491511${String(numberOf(name)).padStart(7, '0')}` } : { email: emailOf(name) }
+  return hasOnlyPhone ? { phone: mobileOf(name) } : { email: emailOf(name) }
 }
 
 /** A careless person leaves it to the company's default. */

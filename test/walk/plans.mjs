@@ -29,7 +29,8 @@ class Planner {
     this.random = seeded(seed)
     this.backlog = new Backlog(world)
     const within = (from, to) => count * from + this.random.below(count * (to - from))
-    this.milestones = Object.entries({ connectMail: within(0, 0.25), connectSms: within(0, 0.25), goLive: within(0.1, 0.5) }).sort(([, a], [, b]) => a - b)
+    const milestones = { connectMail: within(0, 0.25), connectSms: within(0, 0.25), connectTestKeys: within(0, 0.25), goLive: within(0.1, 0.5) }
+    this.milestones = Object.entries(milestones).sort(([, a], [, b]) => a - b)
   }
 
   #numbered = (fields) => JSON.parse(JSON.stringify({ n: fields.n ?? this.#next++, ...fields }))

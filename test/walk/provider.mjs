@@ -5,6 +5,8 @@ import http from 'node:http'
 
 export const secret = `whsec_${'k'.repeat(32)}`
 
+const otherMode = { type: 'invalid_request_error', code: 'resource_missing', message: 'No such payment_intent; a similar object exists in test mode, but a live mode key was used.' }
+
 const returnedOf = ({ refunds }) => [...refunds.values()].reduce((total, refund) => total + refund.amount, 0)
 
 function notice(type, object, now) {
@@ -14,7 +16,7 @@ function notice(type, object, now) {
 }
 
 export class Provider {
-  /** By the server's payment id: {amount, isPaid, isExpired, refunds, reversed}. */
+  /** By the server's payment id: {amount, isTest, isPaid, isExpired, refunds, reversed}. */
   payments = new Map()
 
   async start() {
@@ -22,20 +24,22 @@ export class Provider {
       let body = ''
       for await (const part of request) body += part
       const [path, query] = request.url.split('?')
-      response.writeHead(200, { 'content-type': 'application/json' })
-      response.end(JSON.stringify(this.#answer(request, path, new URLSearchParams(body || query))))
+      const answer = this.#answer(request, path, new URLSearchParams(body || query))
+      response.writeHead(answer.error ? 400 : 200, { 'content-type': 'application/json' }).end(JSON.stringify(answer))
     })
     await once(server.listen(0, '127.0.0.1').unref(), 'listening')
     this.address = `http://127.0.0.1:${server.address().port}`
   }
 
-  /** The values of the console's Stripe section. */
-  get settings() {
-    return { secret_key: 'sk_live_walk', webhook_secrets: secret, address: this.address }
+  /** The values of the console's Stripe section. `mode` is "test" or "live". */
+  settings(mode) {
+    return { secret_key: `sk_${mode}_walk`, webhook_secrets: secret, address: this.address }
   }
 
   #answer({ method, headers }, path, form) {
+    const isTest = headers.authorization.includes('sk_test_')
     if (path === '/v1/refunds') {
+      if (this.payments.get(form.get('payment_intent'))?.isTest && !isTest) return { error: otherMode }
       const refunds = this.payments.get(form.get('payment_intent'))?.refunds ?? new Map()
       if (method === 'GET') return { data: [...refunds.values()] }
       const key = headers['idempotency-key']
@@ -45,8 +49,8 @@ export class Provider {
     }
     if (!path.startsWith('/v1/checkout/sessions')) return { data: [] }
     const id = form.get('client_reference_id') ?? path.split('/')[4]
-    if (!id) return { data: [...this.payments.keys()].map((each) => this.#session(each)) }
-    if (!this.payments.has(id)) this.payments.set(id, { amount: Number(form.get('line_items[0][price_data][unit_amount]')), refunds: new Map() })
+    if (!id) return { data: [...this.payments].filter(([, each]) => each.isTest === isTest).map(([each]) => this.#session(each)) }
+    if (!this.payments.has(id)) this.payments.set(id, { amount: Number(form.get('line_items[0][price_data][unit_amount]')), isTest, refunds: new Map() })
     if (path.endsWith('/expire')) this.payments.get(id).isExpired = true
     return this.#session(id)
   }
@@ -74,8 +78,8 @@ export class Provider {
     return notice(kind === 'dispute' ? 'charge.dispute.closed' : 'refund.created', object, now)
   }
 
-  /** [{id, brought, returned}]; what a reversal took counts as returned. */
+  /** [{id, isTest, brought, returned}]; what a reversal took counts as returned. */
   get record() {
-    return [...this.payments].map(([id, payment]) => ({ id, brought: payment.isPaid ? payment.amount : 0, returned: returnedOf(payment) + (payment.reversed ?? 0) }))
+    return [...this.payments].map(([id, payment]) => ({ id, isTest: payment.isTest, brought: payment.isPaid ? payment.amount : 0, returned: returnedOf(payment) + (payment.reversed ?? 0) }))
   }
 }

@@ -28,6 +28,8 @@ function lacksExtras({ tally }, { rides, party, given, kind, extras }) {
 }
 
 const passOf = (world, { party, buyer }) => party.find((person) => person.pass)?.pass ?? world.passes.get(buyer).reference
+const hasEndedPass = (world, request) => world.isPassEnded(passOf(world, request))
+const hasTestPass = (world, request) => hasPass(world, request) && world.passOf(passOf(world, request)).isTest
 const lacksRides = (world, request) => world.ticketsOnPass(passOf(world, request)).length + Math.max(1, request.rides.length) > world.ridesOf(passOf(world, request))
 
 const ticketsOf = ({ tally }, { rides, party }) => ticketsFor(rides, party, tally.edition)
@@ -40,6 +42,7 @@ const reasons = {
   product_sold_out: someRide((tally, ride, { party }) => ride.fare && tally.freeContingent(ride, ride.fare) < party.length),
   product_not_offered: someRide((_, { fare }, { via }) => via === 'waitlist' && fares[fare]?.product.capacity),
   departed: (world, request) => someRide((tally, ride) => tally.hasLeft(ride))(world, request) || hasLeft(world, request),
+  sales_closed: ({ tally }, { rides, given = [], via }) => [...rides, ...given].some((ride) => tally.salesEnd(ride, via) < tally.now()),
   departure_cancelled: isNotRun,
   past_date: isOfPastDay,
   // An import may have given its service another key since.
@@ -54,9 +57,12 @@ const reasons = {
   too_many_waiting: (world, { buyer }) => world.open.filter(({ via, owner }) => via === 'waitlist' && owner === buyer).length >= 6,
   promo_code_below_minimum: (world, request) => !reachesMinimum(ticketsOf(world, request), request.promo),
   promo_code_not_applicable: (world, request) => ticketsOf(world, request).every((ticket) => listPrice(ticket) === 0),
-  pass_not_valid: (world, request) => hasPass(world, request) && !request.rides.some(passDistance),
+  pass_not_valid: (world, request) => hasPass(world, request) && (!request.rides.some(passDistance) || hasEndedPass(world, request)),
+  unknown_pass: hasEndedPass,
+  test_purchase: (world, request) => world.isLive && hasTestPass(world, request),
   pass_used_up: lacksRides,
-  pass_blocked: (world, request) => world.isPassReversed(passOf(world, request)),
+  pass_blocked: hasEndedPass,
+  test_and_real_money: hasTestPass,
   journey_conflict: hasPass,
   ticket_exists: hasPass,
   connection_broken: mayNotConnect,
@@ -89,6 +95,6 @@ export function isExplained(world, request, { code }) {
     const journeys = request.booking.journeys.filter(({ tickets }) => tickets.some((ticket) => request.given.includes(ticket)))
     request = { ...request, given: journeys.flatMap(({ tickets }) => tickets.filter(({ who }) => who === request.given[0].who)) }
   }
-  const codes = code ? [code] : ['sold_out', 'departed', 'departure_cancelled']
+  const codes = code ? [code] : ['sold_out', 'departed', 'sales_closed', 'departure_cancelled']
   return codes.some((each) => reasons[each]?.(world, request))
 }

@@ -7,16 +7,11 @@ export const firstTerms = { commission_rate: 750, credit_limit: 100_000_000 }
 /** The kiosk at which a customer buys. */
 export const kioskOf = (buyer) => kiosks[buyer === 'ann' ? 0 : 1]
 
-const accountOf = (world, kiosk) => (world.kioskAccounts[kiosk] ??= { rate: firstTerms.commission_rate, payments: 0, pastMonths: new Map() })
+export const accountOf = (world, kiosk) => (world.kioskAccounts[kiosk] ??= { rate: firstTerms.commission_rate, payments: 0, pastMonths: new Map() })
 
 export async function setRate(world, kiosk, rate) {
   await world.call('boss', 'PUT', `admin/resellers/${kiosk}`, { ...firstTerms, commission_rate: rate })
   accountOf(world, kiosk).rate = rate
-}
-
-export async function recordPayment(world, kiosk, amount) {
-  await world.call('finance', 'POST', `admin/agency/members/${kiosk}/funds`, { kind: 'recharge', amount: (amount / 100).toFixed(2), remark: 'Bank' })
-  accountOf(world, kiosk).payments += amount
 }
 
 /** The booking keeps the rate of its first sale. */

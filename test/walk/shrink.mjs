@@ -3,6 +3,11 @@ import { optionalFields } from './carelessness.mjs'
 import { scriptedSteps } from './plans.mjs'
 import { walk } from './walk.mjs'
 
+const settingOperations = [
+  'connectMail', 'connectSms', 'connectTestKeys', 'goLive', 'verifyEmail', 'linkPhone', 'restart', 'weeksLater', 'nextMonth', 'closeMonths', 'editTax', 'import',
+  'editTimes', 'editRate', 'editCutOff', 'pass', 'voucher', 'gift',
+]
+
 const runsOf = (step) => JSON.stringify(step).match(/\d+@\d+/g) ?? []
 
 function* simpler(step) {
@@ -27,7 +32,7 @@ export async function shrink(stage, failure, replaysMax) {
   const isOwn = (step) => step === last || bookingOf(step) === failure.booking || bookingOf(step) === last.booking
   const runs = new Set(failure.script.filter(isOwn).flatMap(runsOf))
   const isNear = (step) => runsOf(step).some((run) => runs.has(run))
-  const isSetting = (step) => ['connectMail', 'connectSms', 'goLive', 'verifyEmail', 'restart', 'weeksLater', 'nextMonth', 'closeMonths', 'editTax', 'import', 'editTimes', 'editRate', 'pass', 'voucher'].includes(step.op) || (step.run && isNear(step))
+  const isSetting = (step) => settingOperations.includes(step.op) || (step.run && isNear(step))
   const neighbours = new Set(failure.script.filter(isNear).map(bookingOf))
   for (const isKept of [() => false, isSetting, (step) => isSetting(step) || neighbours.has(bookingOf(step))]) {
     if (await keepIfItFails(failure.script.filter((step) => isOwn(step) || isKept(step)))) break

@@ -31,22 +31,30 @@ async function decide({ call }, { approval_id: id }, approver) {
 
 /**
  * Sends [method, path, body] as the step's employee, and again once it is decided. `moved()` measures the money that has moved,
- * and `ridesWorth` is what goes back to a pass beside it.
+ * and `ridesWorth` is what goes back to a pass beside it. The staff report has only what goes to customers, in real money.
  * Returns the `answer`, or a `refusal` that is not about the employee, with the `spending` for the laws.
  */
-export async function giveAway(world, { by, approver }, kind, request, moved, ridesWorth = 0) {
+export async function giveAway(world, { by, approver, booking }, kind, request, moved, { ridesWorth = 0, isForCustomer = true } = {}) {
   const key = randomUUID()
   const send = () => attempt(world.call(by, ...request, key))
   const spending = { by, kind, usedBefore: usedToday(world, by, kind) }
   let result = await send()
   if (result.refusal?.code === 'approval_required') {
     const { approvals: [waiting] } = await world.call('boss', 'GET', 'admin/approvals?status=open')
-    Object.assign(spending, { asked: waiting.amount.amount, movedEarly: await moved() })
+    Object.assign(spending, { asked: waiting.unlimited ? Infinity : waiting.amount.amount, movedEarly: await moved() })
     const { status, failure } = await decide(world, waiting, approver) ?? {}
     if (status === 'done') spending.approver = approver
     result = failure ? { refusal: new Refusal(failure.code, `after its approval: ${failure.detail}`) } : await send()
   }
   Object.assign(spending, { isRefused: !result.answer, amount: await moved(result.answer), rides: result.answer ? ridesWorth : 0 })
-  world.given.push({ by, chargedTo: spending.approver ?? by, kind, day: world.tally.today, amount: spending.amount, rides: spending.rides })
+  const isInReport = isForCustomer && !world.bookings.get(booking)?.isTest
+  world.given.push({ by, chargedTo: spending.approver ?? by, kind, day: world.tally.today, amount: spending.amount, rides: spending.rides, isInReport })
   return { ...(['not_allowed', 'approval_declined'].includes(result.refusal?.code) ? {} : result), spending }
+}
+
+/** The event of a request that has no reason to be refused but its employee. */
+export async function spend(...request) {
+  const { refusal, spending } = await giveAway(...request)
+  if (refusal) throw refusal
+  return { spending }
 }

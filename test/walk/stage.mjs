@@ -77,12 +77,15 @@ export class Stage {
     this.clock = new Clock(startTime - 5 * minute)
     await this.import(firstFeed)
     await this.#start()
+    await this.#register('boss')
+    await this.command('staff', 'appoint', 'boss')
+    // The seller's country decides the language of an account that names none.
+    await this.call('boss', 'PATCH', 'admin/catalog/settings', { values: invoiceSettings })
     await this.#createAccounts()
     for (const [code, terms] of Object.entries(promoCodes)) await this.call('boss', 'POST', 'admin/promo-codes', { code, ...terms })
     await this.call('finance', 'PUT', 'admin/compensation/scheme', compensationScheme)
-    await this.call('boss', 'PATCH', 'admin/catalog/settings', { values: invoiceSettings })
     await this.call('boss', 'PUT', 'admin/translations/de', { source: translatedStop.source, text: translatedStop.text })
-    this.schoolNumber = (await this.call('finance', 'POST', 'admin/billing-accounts', schoolTerms)).number
+    this.schoolNumber = (await this.call('boss', 'POST', 'admin/billing-accounts', schoolTerms)).number
     const { accounts } = await this.call('finance', 'GET', 'admin/accounting/chart')
     this.accountNumbers = Object.fromEntries(accounts.map(({ role, default_number: number }) => [role, number]))
     for (const [service, [first, second]] of Object.entries(feedServices)) {
@@ -101,8 +104,7 @@ export class Stage {
   }
 
   async #createAccounts() {
-    for (const username of ['boss', 'relief', office, ...customers, ...roles]) await this.#register(username)
-    await this.command('staff', 'appoint', 'boss')
+    for (const username of ['relief', office, ...customers, ...roles]) await this.#register(username)
     for (const role of roles) await this.call('boss', 'PUT', 'admin/grants', { username: role, role })
     await this.call('boss', 'PUT', 'admin/grants', { username: 'relief', role: 'driver' })
     for (const [role, limits] of Object.entries(dailyLimits)) await this.call('boss', 'PUT', `admin/role-limits/${role}`, limits)

@@ -5,6 +5,8 @@ import {
 } from './company.mjs'
 import { runOf } from './notation.mjs'
 
+const webChannels = ['shop', 'grpc', '12306', 'waitlist', 'watch']
+
 export const stopIndex = (service, station) => services[service].findIndex((call) => call.station === station)
 export const isHeld = (ticket) => ['RESERVED', 'PAID', 'TICKETED'].includes(ticket.status)
 export const overlaps = (a, b) => runOf(a) === runOf(b)
@@ -14,6 +16,8 @@ export class Tally {
   feed = firstFeed
   edition = firstEdition
   taxRules = firstTaxRules
+  /** The minutes before a departure at which web sales end. */
+  webCutOff = 0
   /** By departure: minutes. */
   delays = new Map()
   /** The realtime feed's last message. Its `minutes` count for its `run` until staff announce others. */
@@ -63,6 +67,8 @@ export class Tally {
   timeToDeadline = (ride) => this.deadline(ride) - this.now()
   hasLeft = (ride) => this.timeLeft(ride) < 0
   isOnSale = (ride) => this.runs(ride) && !this.hasLeft(ride)
+  salesEnd = (ride, via) => this.departs(ride) - (webChannels.includes(via) ? this.webCutOff * minute : 0)
+  isSoldBy = (ride, via) => this.runs(ride) && this.now() < this.salesEnd(ride, via)
   connects = (rides) => rides.every((ride, i) => i === 0
     || this.departs(ride) - this.arrives(rides[i - 1]) >= (runOf(ride) === runOf(rides[i - 1]) || ride.isContinuation ? 0 : connectionMinutes * minute))
   connectsAsScheduled = (rides) => rides.every((ride, i) => i === 0

@@ -4,13 +4,14 @@ import { dateOf, day, epoch, pass, rateOf, seatClass, shiftOf } from './company.
 import { readPnr } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { addressOf, isGuest, isNewcomer } from './people.mjs'
+import { sum } from './prices.mjs'
 import { isExplained } from './refusals.mjs'
 import { payOnAccount } from './resellers.mjs'
 import { chargeSchool } from './school.mjs'
 import { Refusal, until } from './stage.mjs'
 import { isHeld, stopIndex, Tally } from './tally.mjs'
 
-const passRefusals = ['pass_not_valid', 'pass_used_up', 'pass_blocked', 'journey_conflict', 'ticket_exists']
+const passRefusals = ['pass_not_valid', 'pass_used_up', 'pass_blocked', 'unknown_pass', 'test_purchase', 'journey_conflict', 'ticket_exists']
 const dayOfId = (id) => Math.floor((Date.UTC(id.slice(-8, -4), id.slice(-4, -2) - 1, id.slice(-2)) - epoch) / day)
 /** A leg or ticket of a response as a ride. */
 export const rideOf = (leg) => ({ service: leg.service, day: dayOfId(leg.departure_id), from: leg.from.code, to: leg.to.code })
@@ -25,7 +26,7 @@ export class Booking {
   tickets = []
   /** By method: what the walk has paid. */
   paid = {}
-  /** The ids of its payments at the provider. */
+  /** The ids of its payments at the provider, with live keys. */
   payments = []
   /** The fees that its terms have allowed so far. */
   fees = 0
@@ -49,8 +50,19 @@ export class Booking {
     Object.assign(this, fields)
   }
 
-  notePayment(method, amount) {
+  notePayment(method, amount, isTest = method === 'sandbox') {
     this.paid[method] = (this.paid[method] ?? 0) + amount
+    if (amount > 0) this.noteMoney(isTest)
+  }
+
+  /** Test money, or a pass that was bought with it, makes a booking a test. */
+  noteMoney(isTest) {
+    this[isTest ? 'isTest' : 'hasRealMoney'] = true
+  }
+
+  /** What the payments by a method have brought and not got back. */
+  kept(method) {
+    return (this.paid[method] ?? 0) - sum((this.view.money.refunded_to ?? []).filter((each) => each.method === method), ({ amount }) => amount.amount)
   }
 
   get live() {
@@ -78,6 +90,11 @@ export class Booking {
     return this.via === 'waitlist' && this.view.orders[0].status === 'PAID'
   }
 
+  /** Until then, what was paid for it is a deposit. */
+  get isSold() {
+    return !this.isWaiting && !this.view.orders[0].due
+  }
+
   /** Its journeys, each with `rides` and `tickets`. They include tickets that a disruption has refunded. */
   get journeys() {
     return this.view.journeys.map((journey) => ({
@@ -100,9 +117,9 @@ export class World {
   bookings = new Map()
   /** By account: the booking of its pass. */
   passes = new Map()
-  /** By the number of the step that issued it: {code, amount, writtenOff}, with its `issuer` or `payment`, and `isDead` once it is void or reversed. */
+  /** By the number of the step that issued it: {code, amount, writtenOff}, with its `issuer` or `payment`. It `isDead` once it is void or reversed, or `isTest` in a live shop. */
   vouchers = new Map()
-  /** What staff have given away: [{by, chargedTo, kind, day, amount, rides}]. A voided sale has no `chargedTo`. */
+  /** What staff have given away: [{by, chargedTo, kind, day, amount, rides, isInReport}]. A voided sale has no `chargedTo`. */
   given = []
   /** By account: what staff have added to its balance. */
   topUps = {}
@@ -116,11 +133,15 @@ export class World {
   /** By month: the `chart` at its closing, and the `digests` of its first export. */
   closedMonths = new Map()
   watchJobs = new Set()
-  /** The sections of the console that are connected: "mail" and "sms". */
+  /** The sections of the console that are connected: "mail", "sms" and "stripe". */
   connected = new Set()
   isLive = false
   /** The accounts that have verified their email address. */
   verified = new Set()
+  /** Those that have linked their mobile number. */
+  linked = new Set()
+  /** By account: when its number last got a code. */
+  lastCodes = new Map()
   /** The ids of the tickets that have got compensation. */
   compensated = new Set()
   /** The ids of the tickets that a driver has marked as absent. */
@@ -172,7 +193,8 @@ export class World {
   isKept = (ticket) => !this.tally.carries(ticket) && !this.compensated.has(ticket.id)
 
   passOf = (passId) => [...this.bookings.values()].find(({ reference }) => reference === passId)
-  isPassReversed = (passId) => Boolean(this.passOf(passId)?.isReversed)
+  /** Whether a reversal, or going live, has ended it. */
+  isPassEnded = (passId) => this.passOf(passId).cardPrice === 0
   /** An imported pass has the rides that were left of it. */
   ridesOf = (passId) => this.passOf(passId)?.passRides ?? pass.product.rides
 
@@ -226,10 +248,14 @@ export class World {
       ticket.takesNoRide = original?.takesNoRide || (Boolean(whole?.pass) && !ticket.isContinuation && ticket.to !== whole.to)
       // The dispatcher's lists give the ids from today on, but an import may also rename yesterday's departures.
       if (ticket.day < this.tally.today && isHeld(ticket) && this.tally.carries(ticket)) this.ids.set(runOf(ticket), shown.departure_id)
+      // A hold keeps the cut-off of its making.
+      ticket.cutOff = known.get(ticket.id)?.cutOff ?? this.tally.departs(ticket) - this.tally.salesEnd(ticket, booking.via)
+      if (ticket.pass) booking.noteMoney(this.passOf(ticket.pass).isTest)
       known.set(ticket.id, ticket)
       this.tally.record(ticket)
       return ticket
     }))
+    if (booking.live.length > 0 && !booking.isTest) booking.noteMoney(false)
     booking.changing = undefined
     recordSales(this, booking, isMoved)
     if (booking.pnr) booking.pnrView = await readPnr(this, booking)
@@ -239,23 +265,38 @@ export class World {
     for (const booking of bookings) await this.read(booking, options)
   }
 
-  /** Pays what is due. `method` is "balance", "online", "counter", "school" or a kiosk's "account". */
+  /**
+   * Pays what is due. `method` is "balance", "online", "counter", "school" or a kiosk's "account".
+   * Resolves to false if it was refused because the booking has the other kind of money.
+   */
   async pay(booking, order, method) {
-    if (method === 'account') return payOnAccount(this, booking, order)
-    if (method === 'school') return chargeSchool(this, booking, order)
-    const path = `orders/${order.order_id}/payments`
-    if (method === 'online') method = order.due.amount === 0 ? 'balance' : this.isLive ? 'stripe' : 'sandbox'
-    if (method === 'counter') await this.call('clerk', 'POST', `admin/${path}`, { method })
-    else if (method !== 'stripe') await this.call(booking.owner, 'POST', path, { method })
-    else booking.payments.push(await this.payByCard(booking.owner, order))
-    booking.notePayment(method, order.due.amount)
+    const { refusal } = await attempt(this.#pay(booking, order, method))
+    if (!refusal) return true
+    if (refusal.code !== 'test_and_real_money') throw refusal
+    await this.read(booking)
+    if (method === 'online' && !this.isLive ? booking.hasRealMoney : booking.isTest) return false
+    throw refusal
   }
 
-  /** Returns the payment's id. */
-  async payByCard(buyer, order) {
-    const { payment_id: id } = await this.call(buyer, 'POST', `orders/${order.order_id}/payments`, { method: 'stripe' })
-    await this.notify(this.stage.provider.pay(id, this.tally.now()))
-    return id
+  async #pay(booking, order, method) {
+    if (method === 'account') return payOnAccount(this, booking, order)
+    if (method === 'school') return chargeSchool(this, booking, order)
+    if (method === 'online' && order.due.amount > 0) {
+      const payment = await this.payOnline(booking.owner, order)
+      if (payment) booking.payments.push(payment)
+      return booking.notePayment(this.isLive ? 'stripe' : 'sandbox', order.due.amount)
+    }
+    const [user, prefix, used] = method === 'counter' ? ['clerk', 'admin/', method] : [booking.owner, '', 'balance']
+    await this.call(user, 'POST', `${prefix}orders/${order.order_id}/payments`, { method: used })
+    return booking.notePayment(used, order.due.amount)
+  }
+
+  /** By card, or in the sandbox until Stripe is connected. Returns the id of a payment with real money. */
+  async payOnline(buyer, order) {
+    const method = this.connected.has('stripe') ? 'stripe' : 'sandbox'
+    const { payment_id: id } = await this.call(buyer, 'POST', `orders/${order.order_id}/payments`, { method })
+    if (method === 'stripe') await this.notify(this.stage.provider.pay(id, this.tally.now()))
+    return this.isLive ? id : undefined
   }
 
   notify = (notice) => this.stage.http.call('POST', '/api/v1/payment-notices/stripe', notice)
@@ -273,8 +314,19 @@ export class World {
     })
   }
 
-  /** Learns what the waitlist and the watch jobs have made of the seats that a step freed. */
+  #isOverdue = (booking) => {
+    const isPast = (deadline) => Date.parse(deadline) <= this.tally.now()
+    return isPast(booking.unpaidOrder?.hold_expires_at) || (booking.isWaiting && isPast(booking.view.orders[0].waits_for.ends_at))
+      || booking.live.some((ticket) => this.isKept(ticket) && this.tally.isClosed(ticket))
+  }
+
+  /** Waits for what has passed its deadline to end, and learns what the waitlist and the watch jobs have made of the seats that a step freed. */
   async settle(everywhere) {
+    const overdue = () => [...this.touched.keys()].filter(this.#isOverdue)
+    await until('holds, waitlist requests and kept tickets to end', async () => {
+      await this.readAll(overdue())
+      return overdue().length === 0
+    })
     const runs = new Set([...this.touched.keys()].flatMap((booking) => booking.tickets.map(runOf)))
     // A request may also wait for a ride of its pass, which comes back on any departure.
     const touchesPass = [...this.touched.keys()].some((booking) => booking.tickets.some((ticket) => ticket.pass))
@@ -306,7 +358,7 @@ export class World {
     if (found.status !== 'WATCHING') return this.watchJobs.delete(job)
     // The holder of a pass may have another hold on the ride. Jobs for parties cover what follows from that.
     if (found.party[0].status === 'PENDING') return this.#stopJob(job)
-    if (!this.tally.isOnSale(wish)) return true
+    if (!this.tally.isSoldBy(wish, 'watch')) return true
     const { refusal } = await attempt(this.call(owner, 'POST', 'order-quotes', { ...order, promo_code: undefined }))
     // A job that its pass has hindered tries again by the clock, so its owner stops it. A quote does not see the holder's other tickets.
     const hindrance = [refusal?.code, found.news.at(-1).why?.code].find((code) => passRefusals.includes(code))

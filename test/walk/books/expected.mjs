@@ -63,7 +63,7 @@ export function openingLines({ importedOn, reference, sales }) {
 }
 
 /** [{reference, role, rate, amount}], where a credit is negative. */
-export const expectedPostings = (world) => [...world.bookings.values()].flatMap((booking) => [
+export const expectedPostings = (world) => [...world.bookings.values()].filter(({ isTest }) => !isTest).flatMap((booking) => [
   ...ticketPostings(world, booking), ...passPostings(world, booking), ...feePostings(booking),
   ...openingLines(booking).map(({ rate, tax }) => ({ role: 'tax', rate, amount: tax })),
 ].map((posting) => ({ ...posting, reference: booking.view.reference })))

@@ -82,6 +82,8 @@ function paymentFigures(world, postings, balances) {
   const differences = ofRoles(['cash'], postings).filter(({ event }) => event === 'cash_difference')
   return [
     ['the bank', totalOf(ofRoles(['bank'], balances)), agentFunds + sum(Object.values(kioskAccounts), ({ payments }) => payments) + school.payments],
+    ['Stripe', totalOf(ofRoles(['stripe'], balances)), sum(stage.provider.record.filter(({ isTest }) => !isTest), ({ brought, returned }) => brought - returned)],
+    ['the postings of test money', ofRoles(['test_money'], postings), []],
     ["the school's debt", totalOf(postings.filter(({ party }) => party === stage.schoolNumber)), schoolCost(world) - school.payments],
     ...figuresBy(({ reference }) => `the cash difference of ${reference}`, differences, miscounts),
   ]
@@ -100,6 +102,7 @@ export async function readBooks(world) {
   const { call, stage, tally, closedMonths } = world
   // Reading a statement credits the refunds that are due, which the server otherwise does once a minute.
   await call('auditor', 'GET', `${schoolPath(world)}/statement`)
+  await world.sendRefunds()
   const exports = []
   for (const month of tally.months) exports.push(await downloadMonth(world, month))
   const postings = exports.flatMap((each) => each.postings)

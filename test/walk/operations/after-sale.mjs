@@ -22,8 +22,10 @@ async function quoteByRequest(world, booking, { kind, given, rides, body }, { vi
   const quote = await post(world, booking.owner, `${path}/${kind}-quotes`, { ...sent, quote: undefined })
   async function take() {
     const order = await post(world, booking.owner, `${path}/${kind === 'extras' ? kind : `${kind}s`}`, { ...sent, quote: body.quote ?? world.optional(quote.quote) })
-    if (order.due && abandons) return post(world, booking.owner, `orders/${order.order_id}/cancel`, {}).then(() => 'abandoned')
-    return order.due && world.pay(booking, order, isCounter ? (booking.billed > 0 ? 'school' : 'counter') : via === 'reseller' ? 'account' : booking.paysOnline || booking.paid.stripe || booking.paid.sandbox ? 'online' : 'balance')
+    const method = isCounter ? (booking.billed > 0 ? 'school' : 'counter') : via === 'reseller' ? 'account' : booking.paysOnline || booking.paid.stripe || booking.isTest ? 'online' : 'balance'
+    if (!order.due || (!abandons && await world.pay(booking, order, method))) return undefined
+    await post(world, booking.owner, `orders/${order.order_id}/cancel`, {})
+    return 'abandoned'
   }
   return { ...quote, take }
 }
@@ -189,7 +191,7 @@ export const afterSale = {
       if (waived.length === 0) return undefined
       const [path, body] = [`admin/orders/${waived[0].order}/refund`, { reason: 'other', ticket_ids: ids(waived) }]
       const { answer: preview } = await attempt(world.call('support', 'POST', `${path}-quotes`, body))
-      const { answer, refusal, spending } = await giveAway(world, step, 'waiver', ['POST', `${path}s`, body], returnedTo(world, booking), preview?.pass_fares.amount)
+      const { answer, refusal, spending } = await giveAway(world, step, 'waiver', ['POST', `${path}s`, body], returnedTo(world, booking), { ridesWorth: preview?.pass_fares.amount })
       if (refusal) return { spending, refusal, request: { kind: 'refund', rides: [], party: [], given: waived, booking } }
       return answer ? { spending, waived, byOperator: true } : { spending }
     },

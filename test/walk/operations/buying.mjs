@@ -60,12 +60,13 @@ const bookingFields = (step, request) => ({
 const ownChannel = (booking) => channels[booking.owner ? 'shop' : 'counter']
 
 /** Returns the order with what is still due. An empty voucher is refused. */
-async function redeem(world, booking, order, { code, isDead }) {
-  const { answer } = await attempt((booking.seller ? channels.reseller : ownChannel(booking)).post(world, booking.owner ?? booking.request.buyer, `orders/${order.order_id}/vouchers`, { code }))
-  if (answer && !answer.due && booking.seller) openAccount(world, booking)
-  if (answer) booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0))
-  booking.spentDeadVoucher = Boolean(answer && isDead)
-  return answer ?? order
+async function redeem(world, booking, order, voucher) {
+  const { answer } = await attempt((booking.seller ? channels.reseller : ownChannel(booking)).post(world, booking.owner ?? booking.request.buyer, `orders/${order.order_id}/vouchers`, { code: voucher.code }))
+  if (!answer) return order
+  if (!answer.due && booking.seller) openAccount(world, booking)
+  booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0), Boolean(voucher.isTest))
+  Object.assign(booking, { voucher, spentDeadVoucher: voucher.isDead })
+  return answer
 }
 
 async function purchase(world, step) {
@@ -78,6 +79,8 @@ async function purchase(world, step) {
   if (accepted.refusal) return { request, refusal: accepted.refusal }
   let order = accepted.answer
   const booking = world.newBooking({ ...bookingFields(step, request), reference: order.order_id, ...order.agency })
+  // A reservation at the counter gets the address of the pass's buyer.
+  if (step.via === 'counter' && request.party[0].hasPass) booking.address ??= world.passes.get(step.buyer).address
   if (offer.paysBy) booking.notePayment(offer.paysBy, offer.total)
   if (order.due && world.vouchers.has(step.voucher)) order = await redeem(world, booking, order, world.vouchers.get(step.voucher))
   if (order.due && step.pay) await world.pay(booking, order, step.pay)

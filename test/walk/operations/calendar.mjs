@@ -1,6 +1,6 @@
 // Operations that skip so much time that every trip is over.
 import { day, monthOf } from '../company.mjs'
-import { startTime, until } from '../stage.mjs'
+import { startTime } from '../stage.mjs'
 
 async function skipTo(world, time) {
   const { open, stage, tally, passes } = world
@@ -9,11 +9,7 @@ async function skipTo(world, time) {
   world.lastRequest = undefined
   // Guests who never paid are erased by then.
   for (const { isGuest, owner } of world.bookings.values()) if (isGuest) stage.tokens.delete(owner)
-  const isPending = (booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept)
-  await until('holds, waitlist requests and kept tickets to end', async () => {
-    await world.readAll(open.filter(isPending))
-    return !open.some(isPending)
-  })
+  await world.readAll(open.filter((booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept)))
   // Nobody books on a pass that may end before the trip.
   for (const [buyer, { reference, sales }] of passes) if (sales.get(reference).lastDay < tally.today + 15) passes.delete(buyer)
   return { mayCompensate: true }

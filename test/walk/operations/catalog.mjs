@@ -1,5 +1,6 @@
 // Operations that make a catalog version: imports, the operator's own edits, and shifted and extra departures.
 import { clockTime, dateOf, disguises, driversOf, epoch, day as dayLength, extraService, feedServices, minute, rateOf, seatClass, services } from '../company.mjs'
+import { findUnreachable } from '../messages.mjs'
 import { parseRide, runOf } from '../notation.mjs'
 import { translatedStop, until } from '../stage.mjs'
 import { attempt } from '../world.mjs'
@@ -152,6 +153,19 @@ export const catalog = {
     },
   },
 
+  /** Only times to which the clock never moves. */
+  editCutOff: {
+    weight: 0.15,
+    plan: (world, random) => ({ minutes: random.pick([0, 10, 45]) }),
+    async run(world, { minutes }) {
+      if (minutes === world.tally.webCutOff) return undefined
+      await world.call('boss', 'PATCH', 'admin/catalog/settings', { values: { 'web-sales-end-minutes': minutes } })
+      world.tally.webCutOff = minutes
+      await world.readAll(world.open)
+      return { everywhere: true, keepsSales: true }
+    },
+  },
+
   shift: {
     weight: 0.1,
     plan(world, random) {
@@ -162,8 +176,9 @@ export const catalog = {
     async run(world, { run: text, shift }) {
       const [{ tally }, run] = [world, parseRide(text)]
       if (!tally.exists(run) || run.day > tally.today + horizon || tally.cuts.get(text) === null || !canRetime(tally, run, shift)) return undefined
+      const unreachable = await findUnreachable(world, run)
       await world.call('dispatcher', 'POST', `admin/departures/${world.departureId(run)}/shift`, { departs_at: new Date(startOf(run, shift)).toISOString() })
-      return adopt(world, withShift(tally, text, shift), true)
+      return { ...await adopt(world, withShift(tally, text, shift), true), unreachable }
     },
   },
 

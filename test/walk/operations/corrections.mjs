@@ -1,5 +1,5 @@
-// Operations on money that has been paid: gift cards, reversals at the provider, voids, and refunds by staff at any time.
-import { giftCard, pass } from '../company.mjs'
+// Operations on money that has been paid: reversals at the provider, voids, and refunds by staff at any time.
+import { pass } from '../company.mjs'
 import { rideText } from '../notation.mjs'
 import { customers } from '../people.mjs'
 import { sum } from '../prices.mjs'
@@ -8,30 +8,21 @@ import { attempt } from '../world.mjs'
 
 const paidBookings = (world) => [...world.bookings.values()].filter((booking) => !booking.unpaidOrder && !booking.isWaiting)
 
-export const corrections = {
-  gift: {
-    weight: 0.4,
-    plan: (world, random) => ({ buyer: random.pick(customers) }),
-    async run(world, { n, buyer }) {
-      if (!world.isLive) return undefined
-      const order = await world.call(buyer, 'POST', 'card-orders', { product: giftCard.code })
-      const payment = await world.payByCard(buyer, order)
-      const { code } = await world.call(buyer, 'GET', `orders/${order.order_id}/voucher`)
-      world.vouchers.set(n, { code, amount: giftCard.amount, writtenOff: 0, payment })
-      return {}
-    },
-  },
+/** The money that the company still has for a booking, now that the provider has taken some back. */
+const stillPaid = ({ stage }, booking) => booking.net - booking.kept('stripe') - (booking.voucher?.isReversed ? booking.kept('voucher') : 0)
+  + sum(stage.provider.record.filter(({ id }) => booking.payments.includes(id)), ({ brought, returned }) => brought - returned)
 
+export const corrections = {
   void: {
     weight: 0.2,
     plan: (world, random) => world.vouchers.size > 0 && { voucher: random.pick([...world.vouchers.keys()]) },
     async run(world, step) {
       const voucher = world.vouchers.get(step.voucher)
       if (!voucher) return undefined
-      const { register_id: id, balance, state } = await world.registered(voucher)
-      if (state === 'void' && balance.amount === 0) return undefined
+      const { register_id: id, balance, state, code_start: codeStart } = await world.registered(voucher)
+      if ((state === 'void' || (voucher.isTest && world.isLive)) && balance.amount === 0) return undefined
       await world.call('finance', 'POST', `admin/vouchers/${id}/void`, {})
-      Object.assign(voucher, { isDead: true, writtenOff: voucher.writtenOff + balance.amount })
+      Object.assign(voucher, { isDead: true, voidAs: codeStart, writtenOff: voucher.writtenOff + balance.amount })
       return {}
     },
   },
@@ -66,9 +57,13 @@ export const corrections = {
       const notice = payment && world.stage.provider.reverse(payment, step.kind, world.tally.now())
       if (!notice) return undefined
       await world.notify(notice)
-      Object.assign(voucher ?? booking, voucher ? { isDead: true } : { isReversed: true })
-      if (booking) await world.read(booking)
-      return {}
+      Object.assign(voucher ?? booking, voucher ? { isDead: true, isReversed: true } : { isReversed: true })
+      const unpaid = booking ? [booking] : [...world.bookings.values()].filter((each) => each.voucher === voucher)
+      const reversal = new Map(unpaid.map((each) => [each, stillPaid(world, each)]))
+      const endsPass = booking?.cardPrice > 0 && booking.sales.get(booking.reference).lastDay >= world.tally.today
+      if (endsPass) booking.cardPrice = 0
+      await world.readAll(new Set([...unpaid, ...world.open.filter(({ tickets }) => endsPass && tickets.some((ticket) => ticket.pass === booking.reference))]))
+      return { reversal, byOperator: true, everywhere: true }
     },
   },
 
@@ -94,7 +89,7 @@ export const corrections = {
       const { answer: preview, refusal } = await attempt(world.call('support', 'POST', `${path}-quotes`, body))
       if (refusal) return { refusal, request: { kind: 'refund', rides: [], party: [], given, booking, amount } }
       const request = ['POST', `${path}s`, body]
-      const { answer, refusal: brokenOffer, spending } = await giveAway(world, step, 'waiver', request, returnedTo(world, booking), preview.pass_fares.amount)
+      const { answer, refusal: brokenOffer, spending } = await giveAway(world, step, 'waiver', request, returnedTo(world, booking), { ridesWorth: preview.pass_fares.amount })
       if (!answer) return { spending, brokenOffer }
       booking.fees += price - amount
       return { spending, adjusted: amount, route: preview.refunded_to, byOperator: true }
@@ -148,7 +143,7 @@ export const corrections = {
       const waived = booking?.live
       const { answer } = booking ? await attempt(world.call('clerk', 'POST', `admin/counter/orders/${booking.reference}/void`, {})) : {}
       if (!answer) return undefined
-      world.given.push({ by: 'clerk', kind: 'void', amount: await returnedTo(world, booking)() })
+      world.given.push({ by: 'clerk', kind: 'void', isInReport: !booking.isTest, amount: await returnedTo(world, booking)() })
       return { waived, byOperator: true }
     },
   },

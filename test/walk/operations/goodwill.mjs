@@ -1,15 +1,9 @@
-// Operations with which staff move money that no booking has: vouchers, balances and the cash in a drawer.
+// Operations with which staff move money that no booking has: vouchers, balances, promo codes, credit limits and the cash in a drawer.
 import { pass } from '../company.mjs'
 import { customers } from '../people.mjs'
-import { giveAway, someStaff } from '../staff.mjs'
+import { schoolPath, schoolTerms } from '../school.mjs'
+import { someStaff, spend } from '../staff.mjs'
 import { attempt } from '../world.mjs'
-
-/** The spending of a request that has no reason to be refused but its employee. */
-async function spend(...request) {
-  const { refusal, spending } = await giveAway(...request)
-  if (refusal) throw refusal
-  return { spending }
-}
 
 export const goodwill = {
   voucher: {
@@ -46,6 +40,27 @@ export const goodwill = {
       const event = await spend(world, step, amount > 0 ? 'goodwill' : 'cash_transfer', request, async () => Math.abs(await current() - was))
       if (!event.spending.isRefused) world.topUps[account] = (world.topUps[account] ?? 0) + amount
       return event
+    },
+  },
+
+  /** Nobody uses the code. One without `uses` can cost any amount. */
+  promoCode: {
+    weight: 0.2,
+    plan: (world, random) => ({ amount: random.pick([300, 2000]), uses: random.pick([2, 10, undefined]), ...someStaff(random, ['finance']) }),
+    run: (world, step) => spend(world, step, 'goodwill', ['POST', 'admin/promo-codes', { code: `STEP${step.n}`, amount_off: step.amount, max_uses: step.uses }], async () => {
+      const code = (await world.call('boss', 'GET', 'admin/promo-codes')).promo_codes.find((each) => each.code === `STEP${step.n}`)
+      return code ? step.amount * (code.max_uses || Infinity) : 0
+    }, { isForCustomer: false }),
+  },
+
+  raiseCredit: {
+    weight: 0.1,
+    plan: (world, random) => ({ amount: random.pick([2500, 20_000]), ...someStaff(random, ['finance']) }),
+    async run(world, step) {
+      const limit = async () => (await world.call('auditor', 'GET', schoolPath(world))).account.credit_limit.amount
+      const was = await limit()
+      const request = ['PUT', schoolPath(world), { ...schoolTerms, credit_limit: was + step.amount }]
+      return spend(world, step, 'goodwill', request, async () => await limit() - was, { isForCustomer: false })
     },
   },
 

@@ -1,5 +1,6 @@
 // Operations of the company and of time: disruptions, boarding and restarts.
 import { day, epoch, feeFreeDelayMinutes, minute, services } from '../company.mjs'
+import { findUnreachable } from '../messages.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
 import { until } from '../stage.mjs'
 import { isHeld, stopIndex } from '../tally.mjs'
@@ -8,13 +9,14 @@ import { bookedRide, someRide } from './choices.mjs'
 
 export async function dispatch(world, run, action, body, record, by = 'dispatcher') {
   const path = `departures/${world.departureId(run)}`
+  const unreachable = await findUnreachable(world, run)
   const { answer, refusal } = await attempt(world.call(by, 'POST', `admin/${by === 'driver' ? 'driver/' : ''}${path}/${action}`, body))
   if (refusal) return undefined
   if (!answer?.settled) await until('the passengers to be moved or refunded', async () => (await world.call('dispatcher', 'GET', `admin/${path}`)).settled)
   await record(world.tally, answer)
   const isAffected = (ticket) => isHeld(ticket) && runOf(ticket) === runOf(run)
   await world.readAll([...world.bookings.values()].filter((booking) => booking.tickets.some(isAffected)), { isMoved: true })
-  return { byOperator: true, everywhere: true, disrupted: run }
+  return { byOperator: true, everywhere: true, disrupted: run, unreachable }
 }
 
 export const planDisruption = (more) => (world, random) => {
@@ -61,12 +63,7 @@ export async function passTime(world, step) {
   if (time <= tally.now()) return undefined
   while (isNearDeadline(time)) time += 5 * minute
   await world.stage.restartAt(time, step.how)
-  const isDue = (deadline) => Date.parse(deadline) < tally.now()
-  await until('holds, waitlist requests and kept tickets to end', async () => {
-    await world.readAll(open)
-    return !open.some((booking) => isDue(booking.unpaidOrder?.hold_expires_at) || (booking.isWaiting && isDue(booking.view.orders[0].waits_for.ends_at))
-      || booking.live.some((ticket) => world.isKept(ticket) && tally.isClosed(ticket)))
-  })
+  await world.readAll(open)
   return { everywhere: true, keepsSales: true, byOperator: true }
 }
 

@@ -7,7 +7,7 @@ import { attempt } from '../world.mjs'
 import { bookedRide } from './choices.mjs'
 
 const largestParty = 5
-const canWatch = (tally, ride) => ride.service in feedServices && tally.isOnSale(ride)
+const canWatch = (tally, ride) => ride.service in feedServices && tally.isSoldBy(ride, 'watch')
 
 async function bookCompanion(world, job, pay) {
   const { answer: order } = await attempt(world.call(job.owner, 'POST', 'orders', job.body(world, ['A'])))

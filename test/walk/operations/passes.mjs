@@ -28,10 +28,12 @@ export const passes = {
     async run(world, { n, buyer, ride: text, minutesAgo, isSentTwice, usesFirstId }) {
       const [ride, card] = [parseRide(text), world.passes.get(buyer)]
       if (!card || world.tally.timeLeft(ride) <= -50 * minute) return undefined
-      const { barcode } = await world.call(buyer, 'GET', `orders/${card.reference}/pass`)
+      // A pass that has ended shows no barcode, but its holder may have kept it.
+      if (!world.isPassEnded(card.reference)) card.passBarcode ??= (await world.call(buyer, 'GET', `orders/${card.reference}/pass`)).barcode
+      if (!card.passBarcode) return undefined
       const reserved = world.ticketsOnPass(card.reference).filter((ticket) => runOf(ticket) === runOf(ride) && ticket.status === 'TICKETED')
       const request = { via: 'driver', buyer, rides: [ride], party: parseParty(holder), given: reserved }
-      const body = { barcode, from: ride.from, to: ride.to, class: seatClass, seen_at: new Date(world.tally.now() - minutesAgo * minute).toISOString() }
+      const body = { barcode: card.passBarcode, from: ride.from, to: ride.to, class: seatClass, seen_at: new Date(world.tally.now() - minutesAgo * minute).toISOString() }
       const id = usesFirstId ? `${world.stage.prefixes[ride.service]}-${dateOf(ride.day).replaceAll('-', '')}` : world.departureId(ride)
       const call = ['driver', 'POST', `admin/driver/departures/${id}/pass-rides`, body, randomUUID()]
       const { answer, refusal } = await attempt(world.call(...call))

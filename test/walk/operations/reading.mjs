@@ -9,6 +9,7 @@ import { readReport } from '../reports.mjs'
 import { kioskFigures, kiosks } from '../resellers.mjs'
 import { openingBalance } from '../stage.mjs'
 import { agentBalance } from '../tasks.mjs'
+import { voucherFigures } from '../vouchers.mjs'
 import { attempt, rideOf } from '../world.mjs'
 import { bookedRide, someFare, someJourney, someParty, somePromo, someRide, someRoute, someTickets, withFare } from './choices.mjs'
 
@@ -43,7 +44,7 @@ async function partyText(world, step, party) {
 const staffFigures = ({ given }, { rows }) => roles.flatMap((name) =>
   Object.entries({ goodwill: 'goodwill_given', waiver: 'waived', void: 'voided' }).map(([kind, field]) => [
     `${field} of ${name}`, rows.find(({ employee }) => employee.name === name)?.[field].amount ?? 0,
-    sum(given.filter((each) => each.by === name && each.kind === kind), ({ amount }) => amount),
+    sum(given.filter((each) => each.by === name && each.kind === kind && each.isInReport), ({ amount }) => amount),
   ]))
 
 export const reading = {
@@ -55,7 +56,7 @@ export const reading = {
     }),
     async run(world, step) {
       const ride = parseRide(step.ride)
-      return ride.day >= world.tally.today && { ride, listing: await listings[step.via](world, ride) }
+      return ride.day >= world.tally.today && { ride, via: step.via, listing: await listings[step.via](world, ride) }
     },
   },
 
@@ -139,23 +140,20 @@ export const reading = {
     async run(world) {
       const { call, stage } = world
       const bookings = [...world.bookings.values()]
-      const kept = (method, some = bookings) => sum(some, ({ paid, view }) =>
-        (paid[method] ?? 0) - sum((view.money.refunded_to ?? []).filter((each) => each.method === method), (each) => each.amount.amount))
+      const kept = (method, some = bookings) => sum(some, (booking) => booking.kept(method))
       const figures = []
       for (const name of [office, ...customers]) {
         const spent = openingBalance + (world.topUps[name] ?? 0) - (await call(name, 'GET', 'balance')).balance.amount
         figures.push([`the balance of ${name}`, spent, kept('balance', bookings.filter(({ owner }) => owner === name))])
       }
-      let redeemed = 0
-      for (const voucher of world.vouchers.values()) redeemed += voucher.amount - voucher.writtenOff - (await world.registered(voucher)).balance.amount
-      figures.push(['the vouchers', redeemed, kept('voucher')])
+      figures.push(...await voucherFigures(world))
       await world.sendRefunds()
       // A reversal takes money that the booking still shows as paid.
       const whole = bookings.filter(({ isReversed }) => !isReversed)
       const payments = stage.provider.record.filter(({ id }) => whole.some((booking) => booking.payments.includes(id)))
       figures.push(['the provider', sum(payments, ({ brought, returned }) => brought - returned), kept('stripe', whole)])
       const { totals: { income } } = await readReport(world, 'revenue')
-      const sold = bookings.filter((each) => !each.isWaiting && !each.unpaidOrder)
+      const sold = bookings.filter(({ isSold, isTest }) => isSold && !isTest)
       figures.push(['the revenue report', income.amount, sum(sold, ({ net, importedValue = 0 }) => net - importedValue)])
       for (const kiosk of kiosks) figures.push(...await kioskFigures(world, kiosk))
       figures.push(await agentBalance(world))

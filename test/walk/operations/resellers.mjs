@@ -1,8 +1,8 @@
 // Operations on the kiosks' accounts. They sell, refund and change through the channel `reseller`.
 import { pass } from '../company.mjs'
 import { sum } from '../prices.mjs'
-import { kioskFigures, kiosks, recordPayment, setRate } from '../resellers.mjs'
-import { returnedTo } from '../staff.mjs'
+import { accountOf, kioskFigures, kiosks, setRate } from '../resellers.mjs'
+import { returnedTo, someStaff, spend } from '../staff.mjs'
 import { attempt } from '../world.mjs'
 
 export const resellers = {
@@ -20,8 +20,16 @@ export const resellers = {
 
   kioskPays: {
     weight: 0.2,
-    plan: (world, random) => ({ kiosk: random.pick(kiosks), amount: random.pick([1, 5000, 12345]) }),
-    run: (world, { kiosk, amount }) => recordPayment(world, kiosk, amount).then(() => ({})),
+    plan: (world, random) => ({ kiosk: random.pick(kiosks), amount: random.pick([1, 5000, 12345]), ...someStaff(random, ['finance']) }),
+    async run(world, step) {
+      const { kiosk, amount } = step
+      const paid = async () => (await world.call(kiosk, 'GET', 'admin/counter/account/statement')).payments.amount
+      const was = await paid()
+      const request = ['POST', `admin/agency/members/${kiosk}/funds`, { kind: 'recharge', amount: (amount / 100).toFixed(2), remark: 'Bank' }]
+      const event = await spend(world, step, 'goodwill', request, async () => await paid() - was, { isForCustomer: false })
+      if (!event.spending.isRefused) accountOf(world, kiosk).payments += amount
+      return event
+    },
   },
 
   kioskVoids: {

@@ -1,46 +1,47 @@
-// Operations with which the company leaves its defaults: it connects a mail server and SMS, and goes live. Plans take each once.
-import { carefulCustomers, emailOf } from '../people.mjs'
-import { until } from '../stage.mjs'
+// Operations with which the company leaves its defaults: it connects a mail server, SMS and Stripe, and goes live. A plan takes each once.
+import { sum } from '../prices.mjs'
 
 const save = (world, section, values) => world.call('boss', 'PUT', `admin/connections/${section}`, { values })
 
-const connecting = (section, valuesOf) => ({
-  weight: 0,
-  async run(world) {
-    await save(world, section, valuesOf(world.stage))
-    world.connected.add(section)
-    return {}
-  },
-})
+async function connect(world, section, values) {
+  await save(world, section, values)
+  world.connected.add(section)
+  return {}
+}
+
+/** Its tickets that can still be used. A compensated one has been travelled. */
+export const usableTickets = ({ tally, compensated }, tickets) =>
+  tickets.filter((ticket) => ticket.status === 'TICKETED' && !tally.isClosed(ticket) && !compensated.has(ticket.id))
 
 export const settingUp = {
-  connectMail: connecting('mail', ({ mailbox }) => mailbox.settings),
-  connectSms: connecting('sms', ({ sms }) => ({ ...sms.settings('twilio'), countries: 'DE' })),
+  connectMail: { weight: 0, run: (world) => connect(world, 'mail', world.stage.mailbox.settings) },
+  connectSms: { weight: 0, run: (world) => connect(world, 'sms', { ...world.stage.sms.settings('twilio'), countries: 'DE' }) },
 
-  goLive: {
+  /** They take the sandbox's place. */
+  connectTestKeys: {
     weight: 0,
-    async run(world) {
-      await save(world, 'stripe', world.stage.provider.settings)
-      world.isLive = true
-      return {}
-    },
+    plan: (world, random) => !world.isLive && random.chance(0.5) && {},
+    run: (world) => !world.isLive && connect(world, 'stripe', world.stage.provider.settings('test')),
   },
 
-  verifyEmail: {
-    weight: 1,
-    plan(world, random) {
-      const account = world.connected.has('mail') && random.pick(carefulCustomers.filter((name) => !world.verified.has(name)))
-      return account && { account }
-    },
-    async run({ call, connected, stage: { mailbox }, verified }, { account }) {
-      if (!connected.has('mail')) return undefined
-      const since = mailbox.count
-      await call(account, 'POST', 'me/email')
-      const email = () => mailbox.to(emailOf(account)).find(({ number, subject }) => number >= since && subject.startsWith('Verify'))
-      await until('the link that verifies the address', email)
-      await call(null, 'POST', 'email-confirmations', { token: /#(\S+)/.exec(email().text)[1] })
-      verified.add(account)
-      return {}
+  /** Turning the sandbox off is enough. The live keys follow when its effects have been read. */
+  goLive: {
+    weight: 0,
+    plan: (world, random) => ({ closesSandbox: random.chance(0.5) || undefined }),
+    async run(world, { closesSandbox }) {
+      const bookings = [...world.bookings.values()]
+      const connectLiveKeys = () => connect(world, 'stripe', world.stage.provider.settings('live'))
+      const isSandboxFirst = closesSandbox && !world.connected.has('stripe')
+      const testTickets = sum(bookings.filter(({ isTest }) => isTest), ({ tickets }) => usableTickets(world, tickets).length)
+      const shown = await world.call('boss', 'GET', 'admin/test-sales')
+      await (isSandboxFirst ? save(world, 'sandbox', { enabled: 'false' }) : connectLiveKeys())
+      world.isLive = true
+      for (const voucher of world.vouchers.values()) voucher.isDead ||= voucher.isTest
+      for (const booking of bookings) if (booking.isTest && booking.cardPrice) booking.cardPrice = 0
+      await world.readAll(bookings)
+      const { test_mode: isTestMode = false } = await world.call(null, 'GET', 'settings')
+      if (isSandboxFirst) await connectLiveKeys()
+      return { wentLive: { shown: shown.tickets, testTickets, isTestMode }, byOperator: true, everywhere: true }
     },
   },
 }
