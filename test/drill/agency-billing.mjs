@@ -104,6 +104,9 @@ async function reversed(check, { agency, server, mock, notify, balance }) {
   await server.start()
   await twice(paid(10_050), { dispute: 'won' })
   check('it is credited again if the bank changes its mind', (await balance()) === 30.5)
+  await agency.told('POST', `${admin}/members/payer/funds`, { kind: 'deduction', amount: '-30', remark: 'charged back' })
+  await twice(paid(3000), { dispute: 'lost' })
+  check('what staff have deducted already is not debited again', (await balance()) === 0.5)
 }
 
 async function limited(check, { agency, server, balance }) {

@@ -117,6 +117,25 @@ std::optional<agency::change_funds> change_for(sql::connection& db,
   return what.is_completed && count(out.amount) < 0 ? std::optional{out} : std::nullopt;
 }
 
+// Whether staff have deducted the reversed amount themselves. A remark under the debit's request
+// ties the deduction to it, so that one deduction stands for one reversal.
+bool match_deduction(writer& w, top_up const& paid, agency::change_funds const& debit) {
+  auto query = w.db().prepare(
+      "SELECT c.id FROM funds_changes c WHERE c.user = ?1 AND c.why = ?2 AND c.amount = ?3"
+      " AND c.at >= ?4 AND NOT EXISTS (SELECT 1 FROM funds_remarks r WHERE r.user = ?1"
+      " AND r.request <> ?5 AND r.remark = 'deduction ' || CAST(c.id AS TEXT)) ORDER BY c.id");
+  if (!fill(query, paid.user, agency::change_funds::reason::deduction, debit.amount,
+            paid.created_at, debit.request)
+           .step()) {
+    return false;
+  }
+  w.write([&w, debit, remark = fmt::format("deduction {}", query.integer(0))] {
+    run_once(w.db(), "INSERT OR REPLACE INTO funds_remarks VALUES (?, ?, ?)", debit.user,
+             debit.request, remark);
+  });
+  return true;
+}
+
 // After the journal, so that a top-up is never stored as paid without its credit.
 void mark_paid(writer& w, payment_id id, std::string reference) {
   w.write_after([&w, id, reference = std::move(reference), now = w.now()] {
@@ -190,7 +209,8 @@ void top_up_records::reverse(top_up_reversal what, told<void> done) {
       return refuse(refusal_code::payment_mismatch);
     }
     auto const change = change_for(writer_.db(), *paid, what);
-    return change ? change_funds_once(writer_, *change, remark_of(*paid)) : result<void>{};
+    if (!change || (change->is_reversal() && match_deduction(writer_, *paid, *change))) return {};
+    return change_funds_once(writer_, *change, remark_of(*paid));
   });
 }
 
