@@ -26,7 +26,7 @@ export class Booking {
   tickets = []
   /** By method: what the walk has paid. */
   paid = {}
-  /** The ids of its payments at the provider, with live keys. */
+  /** The ids of its payments at the provider. */
   payments = []
   /** The fees that its terms have allowed so far. */
   fees = 0
@@ -50,7 +50,7 @@ export class Booking {
     Object.assign(this, fields)
   }
 
-  notePayment(method, amount, isTest = method === 'sandbox') {
+  notePayment(method, amount, isTest = false) {
     this.paid[method] = (this.paid[method] ?? 0) + amount
     if (amount > 0) this.noteMoney(isTest)
   }
@@ -284,19 +284,20 @@ export class World {
     if (method === 'online' && order.due.amount > 0) {
       const payment = await this.payOnline(booking.owner, order)
       if (payment) booking.payments.push(payment)
-      return booking.notePayment(this.isLive ? 'stripe' : 'sandbox', order.due.amount)
+      return booking.notePayment(payment ? 'stripe' : 'sandbox', order.due.amount, !this.isLive)
     }
     const [user, prefix, used] = method === 'counter' ? ['clerk', 'admin/', method] : [booking.owner, '', 'balance']
     await this.call(user, 'POST', `${prefix}orders/${order.order_id}/payments`, { method: used })
     return booking.notePayment(used, order.due.amount)
   }
 
-  /** By card, or in the sandbox until Stripe is connected. Returns the id of a payment with real money. */
+  /** By card, or in the sandbox until Stripe is connected. Returns the id of a card payment. */
   async payOnline(buyer, order) {
     const method = this.connected.has('stripe') ? 'stripe' : 'sandbox'
     const { payment_id: id } = await this.call(buyer, 'POST', `orders/${order.order_id}/payments`, { method })
-    if (method === 'stripe') await this.notify(this.stage.provider.pay(id, this.tally.now()))
-    return this.isLive ? id : undefined
+    if (method === 'sandbox') return undefined
+    await this.notify(this.stage.provider.pay(id, this.tally.now()))
+    return id
   }
 
   notify = (notice) => this.stage.http.call('POST', '/api/v1/payment-notices/stripe', notice)

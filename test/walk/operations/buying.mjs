@@ -64,7 +64,7 @@ async function redeem(world, booking, order, voucher) {
   const { answer } = await attempt((booking.seller ? channels.reseller : ownChannel(booking)).post(world, booking.owner ?? booking.request.buyer, `orders/${order.order_id}/vouchers`, { code: voucher.code }))
   if (!answer) return order
   if (!answer.due && booking.seller) openAccount(world, booking)
-  booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0), Boolean(voucher.isTest))
+  booking.notePayment('voucher', order.due.amount - (answer.due?.amount ?? 0), voucher.isTest)
   Object.assign(booking, { voucher, spentDeadVoucher: voucher.isDead })
   return answer
 }

@@ -46,8 +46,8 @@ export const corrections = {
     weight: 0.8,
     plan(world, random) {
       const kind = random.pick(['dispute', 'refund'])
-      const voucher = random.chance(0.25) && random.pick([...world.vouchers].filter(([, each]) => each.payment))?.[0]
-      const booking = random.pick(paidBookings(world).filter(({ payments }) => payments.length > 0).slice(-20))
+      const voucher = random.chance(0.25) && random.pick([...world.vouchers].filter(([, each]) => each.payment && !each.isTest))?.[0]
+      const booking = random.pick(paidBookings(world).filter(({ payments, isTest }) => payments.length > 0 && !isTest).slice(-20))
       return voucher ? { kind, voucher } : booking && { kind, booking: booking.id }
     },
     async run(world, step, booking) {

@@ -148,8 +148,8 @@ export const reading = {
       }
       figures.push(...await voucherFigures(world))
       await world.sendRefunds()
-      // A reversal takes money that the booking still shows as paid.
-      const whole = bookings.filter(({ isReversed }) => !isReversed)
+      // A reversal takes money that the booking still shows as paid, and live keys cannot refund a test payment.
+      const whole = bookings.filter(({ isReversed, isTest }) => !isReversed && !(isTest && world.isLive))
       const payments = stage.provider.record.filter(({ id }) => whole.some((booking) => booking.payments.includes(id)))
       figures.push(['the provider', sum(payments, ({ brought, returned }) => brought - returned), kept('stripe', whole)])
       const { totals: { income } } = await readReport(world, 'revenue')

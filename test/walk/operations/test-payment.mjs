@@ -27,7 +27,7 @@ export const testPayment = {
       const before = await dashboardSales(world)
       const body = { method: 'sandbox', preview: link.answer?.token }
       const { answer } = await attempt(world.call(booking.owner, 'POST', `orders/${id}/payments`, body, undefined, caller === 'local' ? {} : fromOutside))
-      if (answer) booking.notePayment('sandbox', due.amount)
+      if (answer) booking.notePayment('sandbox', due.amount, true)
       await world.read(booking)
       return {
         testPayment: [Boolean(answer), !world.isLive && !world.connected.has('stripe') && caller !== 'stranger'],
