@@ -30,6 +30,7 @@
 #include "server/console/endpoints.h"
 #include "server/console/orders/order_json.h"
 #include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
 
 namespace chepiao::api::console {
 namespace {
@@ -125,6 +126,7 @@ api_result<order_response> redeem_any_voucher(request_context const& c,
 // The voucher that has got a refund in place of a void one. Its code reaches no buyer without an
 // email address, and no employee has made the refund of a cancelled departure.
 result<contract::Voucher> hand_over_replacement(request_context const& c, order_id order) {
+  TRY(order_history(c).catch_up());
   auto const booking = c.orders.find_booking(order).value_or(stored_booking{});
   auto why = refusal_id{refusal_code::unknown_voucher};
   for (auto const& each : booking.orders) {

@@ -73,8 +73,12 @@ result<contract::CorrectedEmail> correct_order_email(request_context const& c,
   // The link in the email shows the code of a gift card, of credit, or of a refunded voucher.
   for (auto const& each : orders) {
     auto shown = std::vector{each.vouchers.voucher};
-    for (auto const& [at, share] : each.funding.refunds) {
-      if (share.source.voucher != voucher_id{}) shown.push_back(share.source.voucher);
+    // Only a whole booking comes with its refunds.
+    auto const booking = c.orders.find_booking(each.order).value_or(stored_booking{});
+    for (auto const& order : booking.orders) {
+      for (auto const& [at, share] : order.funding.refunds) {
+        if (share.source.voucher != voucher_id{}) shown.push_back(share.source.voucher);
+      }
     }
     if (shown.size() == 1 &&
         (each.vouchers == voucher_amounts{} || may_see_voucher(c, each.order))) {

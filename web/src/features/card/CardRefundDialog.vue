@@ -39,7 +39,7 @@ async function confirm(): Promise<void> {
         <p v-if="quote.used?.amount" class="text-muted">{{ pt('card.used', { amount: money(quote.used) }) }}</p>
         <p class="text-muted">{{ $t('ticket.refundFee', { amount: money(quote.fee) }) }}</p>
         <RefundSum :quote="quote" :as-credit="asCredit" />
-        <RefundShares :shares="quote.refunded_to" class="mt-2" />
+        <RefundShares v-if="!quote.already_returned" :shares="quote.refunded_to" class="mt-2" />
       </div>
       <CreditChoice v-if="card.kind === 'pass' && store.settings?.vouchers && !noCredit" v-model="asCredit" />
     </template>

@@ -53,7 +53,7 @@ async function confirm(): Promise<void> {
       <DiscountChanges :quote="quote" />
       <RefundSum :quote="quote" :as-credit="asCredit" />
       <p v-if="chosenTickets.some(({ pass }) => pass)" class="text-sm text-muted">{{ pt('refund.rideBack') }}</p>
-      <RefundShares :shares="quote.refunded_to" :reseller="reseller" class="mt-2" />
+      <RefundShares v-if="!quote.already_returned" :shares="quote.refunded_to" :reseller="reseller" class="mt-2" />
       <UiNotice v-if="quote.refunded_to?.some(({ unusable }) => unusable)" tone="warn" class="mt-2">{{ $t('order.refundTo.unusableAdvice') }}</UiNotice>
       <p v-if="quote.refunded_to?.some(({ voucher, unusable }) => voucher && !unusable)" class="text-sm text-muted">{{ pt('refund.toVoucher') }}</p>
     </div>
