@@ -147,12 +147,8 @@ async function checkTestKeys(scene, other) {
   accepts('a test order is paid', await scene.client.call('POST', '/api/v1/payment-notices/stripe', { body, headers: { 'stripe-signature': `t=${now},v1=${signature}` } }))
   refuses('a live key needs its own webhook secret', await save('stripe', { secret_key: 'sk_live_next' }), 'secret_required', /webhook_secrets/)
   accepts('and is saved with it', await save('stripe', { secret_key: 'sk_live_next', webhook_secrets: 'whsec_live' }))
-  const message = "No such payment_intent: 'pi_1'; a similar object exists in test mode, but a live mode key was used to make this request."
-  other.stripeError = [400, { error: { code: 'resource_missing', message } }]
-  accepts('the test order is refunded', await call('POST', `orders/${id}/refunds`, {}))
-  await admin('POST', `payouts/${payment}-1/retry`)
-  await until('the refund ends', async () => (await admin('GET', 'payouts')).body.payouts.length === 0)
-  other.stripeError = undefined
+  check('going live has refunded the test order', (await call('GET', `orders/${id}`)).body.status === 'REFUNDED')
+  check('with no refund left to send', (await admin('GET', 'payouts')).body.payouts.length === 0)
   accepts('and leaves nothing open', await scene.remove('stripe'))
   await save('sandbox', { enabled: 'true' })
 }

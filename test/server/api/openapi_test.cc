@@ -87,6 +87,8 @@ TEST(contract, describes_inputs_as_routes_take_them) {
                                  route.pattern.ends_with("-proposals") ||
                                  route.pattern.ends_with("-checks") ||
                                  route.pattern.ends_with("-searches") ||
+                                 route.pattern == "/api/v1/admin/unreachable-bookings" ||
+                                 route.pattern == "/api/v1/admin/preview-links" ||
                                  route.pattern.ends_with("/voucher-balances") ||
                                  route.pattern.ends_with("/parties");
     // Asked twice these are refused, or change nothing.

@@ -89,14 +89,14 @@ export default async function ({ open, step, t, language, server }) {
     await owner.inspect('shift')
   })
 
-  await step('finds the money in the report, and the counter sale by its reference', async () => {
+  await step('finds only the real money in the report, and the counter sale by its reference', async () => {
     const totals = await readSalesTotals(owner)
-    assert.deepEqual([totals.tickets, totals.revenue], ['2', '€45.50'])
+    assert.deepEqual([totals.tickets, totals.revenue], ['1', '€25.50'])
     await owner.inspect('report')
     await owner.goto('/orders')
     await visible(owner.page.getByRole('link', { name: counterSale.reference }))
     await owner.goto('/')
-    await visible(owner.page.getByText('€45.50'))
+    await visible(owner.page.getByText('€25.50'))
     await owner.inspect('dashboard')
   })
 }
