@@ -34,6 +34,13 @@ export async function findUnreachable(world, run) {
 
 const isAhead = (tally, ticket) => tally.isOnSale(ticket) && !ticket.checkedIn && !ticket.isUnseated
 
+/** The server sends no news that a later step has outdated, and owes the news of that step instead. */
+function isOutdated({ tally }, { live }, had, { kind, ticket: { id, expected } }) {
+  const ticket = live.find((each) => each.id === id)
+  if (!['retimed', 'cancelled'].includes(kind) || !had.some((old) => old.id === id)) return false
+  return !ticket || (kind === 'retimed' && (ticket.expected !== expected || !tally.carries(ticket)))
+}
+
 /** Adds to `booking.news` what a step has done: [{kind, ticket, channel, since}]. `since` numbers the step's first message on each channel. */
 export function recordNews(world, { disrupted }, since) {
   const { tally } = world
@@ -47,6 +54,7 @@ export function recordNews(world, { disrupted }, since) {
       refunded: disrupted ? [] : had.filter((old) => booking.tickets.some(({ id, status }) => id === old.id && status === 'REFUNDED')),
     }
     const channel = channelOf(world, booking)
+    booking.news = booking.news.filter((each) => !isOutdated(world, booking, had, each))
     for (const [kind, [ticket]] of Object.entries(news)) if (ticket) booking.news.push({ kind, ticket, channel, since: since[channel] })
   }
 }
