@@ -18,7 +18,7 @@ async function checkResponses(trial, check, where, data, ...flags) {
   const fixture = new Fixture(release, trial.folder)
   try {
     const mail = await new MailServer(() => 250).start()
-    const server = await fixture.start(new Server(fixture.clock, data, [...mail.flags(), ...flags]))
+    const server = await fixture.start(new Server(fixture.clock, data, [...mail.flags(), '--sandbox', 'staging', ...flags]))
     await until('a leader', async () => (await server.request(undefined, 'GET', '/leaderz')).status === 200)
     const recorded = release.readJson('responses')
     const different = await replay(server, fixture.manifest, recorded)
