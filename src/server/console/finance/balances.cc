@@ -13,6 +13,7 @@
 #include "back_office/reports/test_money_sums.h"
 #include "contract/finance.h"
 #include "platform/base/await_result.h"
+#include "retail/payment/payment_counter.h"
 #include "server/common/ledger_names.h"
 #include "server/console/approvals/within_limit.h"
 #include "server/console/endpoints.h"
@@ -123,7 +124,10 @@ result<contract::ClosedDays> list_closed_days(request_context const& c,
   TRY(order_history(c).catch_up_to_show());
   auto found = c.orders.closed_days(query.cursor.value_or(kLastLedgerDay),
                                     query.limit.as<std::size_t>() + 1);
-  TRY(regroup_balances(c, found, query.agency_funds));
+  // A staging server sets no test money apart, so it need not wait for the reports.
+  if (query.agency_funds || c.payments.is_for_testers(payment_method::sandbox)) {
+    TRY(regroup_balances(c, found, query.agency_funds));
+  }
   auto const convert = [&](day_closed const& closed) {
     auto out = contract::ClosedDaysDaysItem{.day = closed.day, .books = {}};
     for (auto const& line : closed.balances) {
