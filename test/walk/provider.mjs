@@ -37,7 +37,7 @@ export class Provider {
   }
 
   #answer({ method, headers }, path, form) {
-    const isTest = headers.authorization.includes('sk_test_')
+    const isTest = headers.authorization?.includes('sk_test_') ?? false // a buyer's browser has no key
     if (path === '/v1/refunds') {
       if (this.payments.get(form.get('payment_intent'))?.isTest && !isTest) return { error: otherMode }
       const refunds = this.payments.get(form.get('payment_intent'))?.refunds ?? new Map()

@@ -72,7 +72,7 @@ export async function selling(fixture, check) {
   })
   await check('pending mail is delivered', async () => {
     const { letters } = await server.call(tokens.admin, 'GET', 'admin/letters?status=waiting')
-    await server.call(tokens.admin, 'POST', `admin/letters/${letters.find(({ to }) => to.endsWith('@example.org')).letter_id}/retry`)
+    await server.call(tokens.admin, 'POST', `admin/letters/${letters.find(({ to }) => to === 'd***@example.org').letter_id}/retry`)
     await waitFor('the mail', () => fixture.mail.delivered.some(({ to }) => to === 'deferred@example.org'))
   })
   await check('after a crash verify is clean', async () => {
