@@ -30,7 +30,7 @@ stations = ["S3", "S4"]
 `
 
 const folder = newFolder('bench-books')
-const server = new Server(join(folder, 'data'), '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000', '--log-level', 'warn')
+const server = new Server(join(folder, 'data'), '--sandbox', 'staging', '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000', '--log-level', 'warn')
 const megabytes = (field) => Number(new RegExp(`${field}:\\s*(\\d+)`).exec(readFileSync(`/proc/${server.process.pid}/status`, 'utf8'))[1]) / 1024
 let client
 

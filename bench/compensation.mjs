@@ -15,7 +15,7 @@ const tickets = Number(options.tickets)
 const secondsMax = 10
 
 const folder = newFolder('bench-compensation')
-const server = new Server(join(folder, 'data'), '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000', '--log-level', 'warn')
+const server = new Server(join(folder, 'data'), '--sandbox', 'staging', '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000', '--log-level', 'warn')
 const clock = new Clock('2030-03-04T12:00:00+08:00')
 let client, token
 

@@ -64,7 +64,7 @@ api_client::~api_client() {
 }
 
 api_client::answer api_client::get(std::string_view path) {
-  return exchange(fmt::format("GET {} HTTP/1.1\r\nHost: load\r\n\r\n", path));
+  return exchange(fmt::format("GET {} HTTP/1.1\r\nHost: localhost\r\n\r\n", path));
 }
 
 api_client::answer api_client::post(std::string_view path,
@@ -72,7 +72,7 @@ api_client::answer api_client::post(std::string_view path,
                                     std::string_view key) {
   auto const text = json::serialize(body);
   return exchange(
-      fmt::format("POST {} HTTP/1.1\r\nHost: load\r\nContent-Type: application/json\r\n"
+      fmt::format("POST {} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
                   "Idempotency-Key: {}\r\nContent-Length: {}\r\n\r\n{}",
                   path, key, text.size(), text));
 }

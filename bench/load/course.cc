@@ -130,7 +130,7 @@ void course::write(random& chance) {
 
 void course::write_get(std::string_view path, bool signed_in) {
   request_.clear();
-  fmt::format_to(std::back_inserter(request_), "GET {} HTTP/1.1\r\nHost: load\r\n", path);
+  fmt::format_to(std::back_inserter(request_), "GET {} HTTP/1.1\r\nHost: localhost\r\n", path);
   if (signed_in) {
     append_caller();
   }
@@ -141,7 +141,7 @@ void course::write_page_request() {
   auto const path = page_.substr(0, page_.find(' '));
   page_.remove_prefix(std::min(path.size() + 1, page_.size()));
   request_.clear();
-  fmt::format_to(std::back_inserter(request_), "GET {} HTTP/1.1\r\nHost: load\r\n{}", path,
+  fmt::format_to(std::back_inserter(request_), "GET {} HTTP/1.1\r\nHost: localhost\r\n{}", path,
                  kBrowserHeaders);
   append_address();
   request_ += "\r\n";
@@ -179,7 +179,7 @@ void course::write_sign_in(random& chance) {
                  buyers.account_prefix, chance.below(buyers.accounts), kPasswordOfAll);
   request_.clear();
   fmt::format_to(std::back_inserter(request_),
-                 "POST /api/v1/sessions HTTP/1.1\r\nHost: load\r\n"
+                 "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\n"
                  "Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
                  body_.size(), body_);
 }
@@ -187,7 +187,7 @@ void course::write_sign_in(random& chance) {
 void course::write_post(std::string_view path, std::string_view body, random& chance) {
   wanted_.key = fmt::format("{:016x}{:016x}", run_, chance.next());
   request_.clear();
-  fmt::format_to(std::back_inserter(request_), "POST {} HTTP/1.1\r\nHost: load\r\n", path);
+  fmt::format_to(std::back_inserter(request_), "POST {} HTTP/1.1\r\nHost: localhost\r\n", path);
   append_caller();
   fmt::format_to(std::back_inserter(request_),
                  "Content-Type: application/json\r\nIdempotency-Key: {}\r\n"

@@ -52,7 +52,7 @@ std::string signed_post(api_secret const& by,
   auto const text =
       fmt::format("CP2-HMAC-SHA256\nPOST\n{}\n{}\n{}\n{}\n", path, time, nonce, hex_sha256(body));
   return fmt::format(
-      "POST {} HTTP/1.1\r\nHost: load\r\nX-CP-Key: {}\r\nX-CP-Timestamp: {}\r\nX-CP-Nonce: {}\r\n"
+      "POST {} HTTP/1.1\r\nHost: localhost\r\nX-CP-Key: {}\r\nX-CP-Timestamp: {}\r\nX-CP-Nonce: {}\r\n"
       "X-CP-Signature: v1={}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
       path, by.key, time, nonce, base64_hmac(by.secret, text), body.size(), body);
 }
@@ -69,7 +69,7 @@ std::string stripe_webhook(std::string_view payment) {
                   id, number_after(total, R"("amount")"), text_after(payment, R"("currency")", at));
   auto const signature = hmac_of("whsec_load", fmt::format("{}.{}", time, body));
   return fmt::format(
-      "POST /api/v1/payment-notices/stripe HTTP/1.1\r\nHost: load\r\n"
+      "POST /api/v1/payment-notices/stripe HTTP/1.1\r\nHost: localhost\r\n"
       "Stripe-Signature: t={},v1={:02x}\r\nContent-Type: application/json\r\n"
       "Content-Length: {}\r\n\r\n{}",
       time, fmt::join(signature, ""), body.size(), body);
