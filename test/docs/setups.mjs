@@ -51,7 +51,7 @@ function writePaymentKeys(shell) {
   for (const name of ['alipay-private.pem', 'apiclient_key.pem']) shell.write(name, privateKey)
   for (const name of ['alipay-public.pem', 'pub_key.pem']) shell.write(name, publicKey)
   shell.write('wechat-api-key', 'k'.repeat(32))
-  shell.write('stripe-key', 'sk_test_example')
+  shell.write('stripe-key', 'sk_live_example')
   shell.write('stripe-webhook', 'whsec_example')
 }
 

@@ -21,6 +21,7 @@ async function manualExamples(check, scene) {
 }
 
 async function returnFlights(check, scene, terminals) {
+  await scene.api('PUT', '/settings/members.outside_pnrs_allowed', { value: 'true' }) // so that the terminal refuses the unknown PNR
   const answered = new Set()
   const losesFirstResponse = ({ path, headers }) => path !== '/api/task_status' && !answered.has(headers['x-cp-nonce']) && answered.add(headers['x-cp-nonce'])
   const relay = scene.closing(await openRelay(scene.server.port, { onResponse: losesFirstResponse }))
