@@ -12,6 +12,7 @@
 #include "platform/base/await_result.h"
 #include "platform/db/values.h"
 #include "platform/text/ascii.h"
+#include "sales/command/test_money.h"
 #include "sales/orders/end_test_sales.h"
 #include "server/endpoint/testers.h"
 
