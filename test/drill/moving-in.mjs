@@ -23,7 +23,7 @@ class Company {
   async open() {
     assert.equal(run('import', 'native', network, '--data', join(this.folder, 'data')).code, 0)
     this.inbox = await new Inbox().start()
-    this.server = new Server(join(this.folder, 'data'), ...this.inbox.flags())
+    this.server = new Server(join(this.folder, 'data'), '--sandbox', 'staging', ...this.inbox.flags())
     await this.start()
     assert.equal(run('staff', 'appoint', 'head', '--data', this.server.data).code, 0)
   }

@@ -480,7 +480,7 @@ export async function drill(check) {
   ]
   try {
     for (const [scenario, files, ...flags] of companies) {
-      const o = new FeedOperator(check, folder, scenario.name, ...flags)
+      const o = new FeedOperator(check, folder, scenario.name, '--sandbox', 'staging', ...flags)
       const first = o.import('gtfs', files)
       check(`${scenario.name}: the feed is imported`, first.code === 0, first.said)
       await o.start()

@@ -299,7 +299,7 @@ async function pastLoad(company) {
 export async function drill(check) {
   const folder = newFolder('own-country')
   const inbox = await new Inbox().start()
-  const company = new Company(check, folder, 'data', ...inbox.flags())
+  const company = new Company(check, folder, 'data', '--sandbox', 'staging', ...inbox.flags())
   await company.imports({})
   await company.open()
   try {

@@ -154,7 +154,7 @@ export async function drill(check) {
   importFeed(folder)
   const clock = new Clock(`${saleDay}T10:00:00+08:00`)
   const mail = await new MailServer(() => 250).start()
-  const server = new Server(join(folder, 'data'), ...mail.flags())
+  const server = new Server(join(folder, 'data'), '--sandbox', 'staging', ...mail.flags())
   let people = await start(server, clock)
   try {
     run('staff', 'appoint', 'boss', '--data', server.data)
