@@ -66,6 +66,7 @@ function startCaddy({ directory, certificate }, upstreamPort) {
 }
 
 const server = new Server(join(root, 'data'), '--config', join(root, 'etc/chepiao/serve.toml'))
+server.metricsFlags = [] // as the package has it
 try {
   const authority = await startAuthority()
   await followRecipe()

@@ -169,7 +169,7 @@ export async function drill(check) {
       check('a staging server takes test money from anyone', (await shop.buy('sandbox')).status === 'TICKETED')
       await checkFigures(check, shop, 'and counts it', 4)
     })
-    await serve('data', [], (shop) => checkPastLoad(check, shop), new Clock(Date.now() + 12 * oneDay))
+    await serve('data', [], (shop) => checkPastLoad(check, shop), new Clock(Date.now() + 30 * oneDay))
 
     const feed = join(folder, 'without-fares')
     writeLine(feed, { seats: 100 })
