@@ -12,6 +12,7 @@
 #include "identity/accounts/sms_codes.h"
 #include "notify/outbox/letter_text.h"
 #include "platform/base/await_result.h"
+#include "platform/base/enum_table.h"
 #include "platform/i18n/local_format.h"
 #include "platform/i18n/operator_wording.h"
 #include "platform/i18n/translator.h"
@@ -31,7 +32,7 @@ bool has_sms_templates(field_values const& values) {
 std::string template_field(outbound::sms_kind kind, bool is_mainland) {
   static constexpr auto kNames = std::to_array<char const*>(
       {"code_template", "booking_template", "journey_template", "watch_template"});
-  return std::string{is_mainland ? "" : "international_"} + kNames.at(std::to_underlying(kind));
+  return std::string{is_mainland ? "" : "international_"} + enum_entry(kNames, kind);
 }
 
 channels::aliyun_templates read_sms_templates(field_values const& values,
