@@ -21,7 +21,7 @@ export default {
     changeFunds: '增加代理 {target} 的余额',
     putMember: '提高 {target} 的信用额度',
     putReseller: '提高代售点 {target} 的信用额度',
-    createBillingAccount: '为 {target} 开设月结账户并授予信用额度',
+    createBillingAccount: '将 {target} 设为月结客户并授予信用额度',
     updateBillingAccount: '提高月结客户 {target} 的信用额度',
     recordBillingPayment: '登记月结客户 {target} 的付款',
     createPromoCode: '创建优惠码 {target}',
