@@ -169,7 +169,12 @@ export async function drill(check) {
       check('a staging server takes test money from anyone', (await shop.buy('sandbox')).status === 'TICKETED')
       await checkFigures(check, shop, 'and counts it', 4)
     })
-    await serve('data', [], (shop) => checkPastLoad(check, shop), new Clock(Date.now() + 30 * oneDay))
+    // Orders settle a while after their departures have closed and their keys have expired.
+    const clock = new Clock(Date.now() + 30 * oneDay)
+    const hasNoKeys = async ({ client }) => /^chepiao_idempotency_keys 0$/m.test((await client.call('GET', '/metrics')).text)
+    await serve('data', [], (shop) => until('the keys to expire', () => hasNoKeys(shop), { seconds: 30 }), clock)
+    clock.advance(oneDay)
+    await serve('data', [], (shop) => checkPastLoad(check, shop), clock)
 
     const feed = join(folder, 'without-fares')
     writeLine(feed, { seats: 100 })
