@@ -242,6 +242,7 @@ result<quote_view> engine::quote(refund_past_order const& asked, instant now) co
 }
 
 result<quote_view> engine::quote(change_tickets const& asked, instant now) const {
+  TRY(test_money_rule(state_->book, state_->sale(), state_->test_policy).check(asked));
   auto const current = with_current_stops(state_->rules().schedule, asked);
   return with_route(state_->book, asked.order,
                     chepiao::quote(state_->book, state_->sale(), current ? *current : asked, now));

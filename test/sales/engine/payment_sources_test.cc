@@ -452,6 +452,28 @@ TEST_F(payment_sources, ending_the_test_sales_leaves_real_ones_and_no_refund_to_
   EXPECT_TRUE(sales.machine.under_way({}, 10).due.empty());
 }
 
+TEST_F(payment_sources, a_test_waitlist_request_ends_before_the_tickets_that_it_waits_for) {
+  ASSERT_EQ(ask(hold_of(1, {leg(1, 0, 2)}, 4)), "ok");
+  ASSERT_EQ(ask(pay_order{id(1), kBuyer}), "ok");
+  ASSERT_EQ(
+      ask(join_waitlist{.order = id(2),
+                        .account = kBuyer,
+                        .wishes = {{.departure = leg(1, 0, 2).departure, .to = stop_index{2}}},
+                        .passengers = hold_of(2, {}).passengers}),
+      "ok");
+  ASSERT_EQ(ask(pay_order{id(2), kBuyer}), "ok");
+  EXPECT_EQ(sales.machine.find_test_sales(10).orders, (std::vector{id(2), id(1)}));
+}
+
+TEST_F(payment_sources, a_live_shop_does_not_change_a_test_ticket) {
+  ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");
+  ASSERT_EQ(ask(pay_order{id(1), kBuyer}), "ok");
+  sales.machine.take_test_money(test_money::refused);
+  auto const change = change_tickets{
+      .order = id(1), .account = kBuyer, .tickets = {}, .new_order = id(2), .leg = leg(1, 0, 2)};
+  EXPECT_EQ(ask(change), "test_and_real_money");
+}
+
 TEST_F(payment_sources, a_rest_below_the_minimum_is_raised_and_its_excess_goes_back) {
   issue(1'970);
   ASSERT_EQ(ask(hold_of(1, {leg(0, 0, 2)})), "ok");

@@ -5,6 +5,15 @@
 
 namespace chepiao {
 
+// Going live leaves a test booking whose departure was cancelled its right to other seats.
+result<void> test_money_rule::check(change_tickets const& request) const {
+  auto const slot = policy_ == test_money::refused ? book_.slot_of(request.order) : book::kNone;
+  if (slot != book::kNone && is_test_order(book_, slot, book_.order(slot).status)) {
+    return refuse(refusal_code::test_and_real_money);
+  }
+  return {};
+}
+
 result<void> test_money_rule::check(pay_order const& request) const {
   return check_payment(request.order, request.method == payment_method::sandbox);
 }

@@ -17,6 +17,7 @@ class test_money_rule {
 
   result<void> check(hold_seats const&) const { return check_sale(); }
   result<void> check(join_waitlist const&) const { return check_sale(); }
+  result<void> check(change_tickets const&) const;
   result<void> check(pay_order const&) const;
   result<void> check(begin_payment const&) const;
   result<void> check(redeem_voucher const&) const;

@@ -99,9 +99,13 @@ result<outcome> cancel_or_refund(book const& b, sale const& s, std::uint32_t slo
 
 test_sales find_test_sales(book const& b, std::size_t max) {
   auto out = test_sales{};
-  for (auto slot = std::uint32_t{0}; slot < b.order_slots(); ++slot) {
-    if (b.is_order(slot) && count_test_order(b, slot, out) && ++out.order_count <= max) {
-      out.orders.push_back(b.order(slot).id);
+  // Waitlist requests end first, or they would get the seats of the tickets that end.
+  for (auto const is_waitlisted : {true, false}) {
+    for (auto slot = std::uint32_t{0}; slot < b.order_slots(); ++slot) {
+      if (b.is_order(slot) && (b.order(slot).status == order_status::paid) == is_waitlisted &&
+          count_test_order(b, slot, out) && ++out.order_count <= max) {
+        out.orders.push_back(b.order(slot).id);
+      }
     }
   }
   return out;
