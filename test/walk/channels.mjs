@@ -60,6 +60,7 @@ const bookingMethods = { 'refund-quotes': 'QuoteBookingRefund', refunds: 'Refund
 
 function overGrpc(world, user, path, body) {
   const [resource, id, action = path] = path.split('/')
+  if (action === 'cancel') return grpc(world, user, 'Orders.CancelOrder', { order_id: id })
   if (resource === 'bookings') return grpc(world, user, `Bookings.${bookingMethods[action]}`, { ...body, reference: id })
   const passengers = body.passengers?.map(({ type, ...person }) => ({ ...person, type_code: type }))
   return grpc(world, user, `Orders.${grpcMethods[action]}`, { ...body, passengers, order_id: id })

@@ -47,7 +47,8 @@ function isRoundTrip(tickets) {
 }
 
 function discountPercent(ticket, all) {
-  if (!earnsDiscounts(ticket)) return 0
+  // The former system's price stands, whatever discounts it had.
+  if (!earnsDiscounts(ticket) || ticket.isImported) return 0
   // A change can put a passenger on one ride twice.
   const group = new Set(all.filter((other) => earnsDiscounts(other) && rideText(other) === rideText(ticket)).map(({ who }) => who))
   const isReturn = isRoundTrip(all.filter((other) => other.who === ticket.who))

@@ -62,7 +62,7 @@ const reasons = {
   test_purchase: (world, request) => world.isLive && hasTestPass(world, request),
   pass_used_up: lacksRides,
   pass_blocked: hasEndedPass,
-  test_and_real_money: hasTestPass,
+  test_and_real_money: (world, request) => hasTestPass(world, request) || (world.isLive && request.booking?.isTest),
   journey_conflict: hasPass,
   ticket_exists: hasPass,
   connection_broken: mayNotConnect,

@@ -238,6 +238,7 @@ export class World {
       const original = known.get(ticket.id) ?? whole ?? old.find(isOriginal)
       const isReissued = known.has(ticket.id) || isMoved || order.replaces?.extras_only || ticket.replaces.length === order.tickets.length
       ticket.rate = (isReissued ? original?.rate : undefined) ?? rateOf(order.waits_for ? booking.edition : this.tally.edition, ticket)
+      ticket.isImported = booking.via === 'import' && (order === booking.view.orders[0] || Boolean(isReissued && original?.isImported))
       ticket.shift = known.get(ticket.id)?.shift ?? shiftOf(this.tally.edition, ticket)
       ticket.isContinuation = known.get(ticket.id)?.isContinuation ?? (Boolean(whole) && shown.leg > 1)
       const divided = isReissued ? original?.partOf ?? whole : undefined
