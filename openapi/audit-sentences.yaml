@@ -239,6 +239,7 @@ actions:
     en: "{resume/resumed} the daily job “[{before.text_en}|{path.0}]”"
     zh: "恢复每日任务“[{before.text_zh}|{path.0}]”"
   retryLetter: {en: "{resend/resent} email {path.0}", zh: "重发邮件 {path.0}"}
+  endPassengerCall: {en: "{mark/marked} a booking's passengers as told", zh: "将订单的乘客标记为已通知"}
   dropLetter: {en: "{discard/discarded} email {path.0}", zh: "放弃邮件 {path.0}"}
   rotate-keys: {en: "{rotate/rotated} the encryption keys", zh: "轮换加密密钥"}
   replay-events: {en: "{replay/replayed} events", zh: "重新投递事件"}
@@ -337,6 +338,7 @@ routine:
   listDriverDepartures: {en: "{list/listed} their own departures", zh: "查看自己的班次"}
   scanOnBoard: {en: "{scan/scanned} a ticket on board {path.0:departure}", zh: "在 {path.0:departure} 扫码检票"}
   quoteOnBoardSale: {en: "{quote/quoted} a sale on board {path.0:departure}", zh: "在 {path.0:departure} 车上询价"}
+  listPassengerCalls: {en: "{view/viewed} the passengers to call, with phone numbers", zh: "查看待电话通知的乘客及其电话"}
   listUnreachableBookings: {en: "{view/viewed} the bookings that cannot be reached, with phone numbers", zh: "查看收不到通知的订单及其电话"}
   previewDepartureMessage: {en: "{preview/previewed} a message to the passengers of {path.0:departure}", zh: "预览发给 {path.0:departure} 乘客的通知"}
   getAnyOrder, getAnyBooking: {en: "{view/viewed} booking {booking}", zh: "查看预订 {booking}"}

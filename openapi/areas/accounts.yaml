@@ -100,13 +100,14 @@ operations:
   askRecovery:
     route: POST /api/v1/password-recoveries
     summary: Request a password reset
+    description: Without a mail server it is refused with `email_unavailable`.
     access: public
     priority: hold
     askedAgain: another
     body: Recovery
     responses:
       202: {description: "If the account exists, an email is queued. The response is the same if it does not.", schema: Receipt}
-    errors: [BadRequest, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
+    errors: [BadRequest, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, TooManyAttempts, Unavailable]
 
   resetPassword:
     route: POST /api/v1/password-resets

@@ -186,6 +186,7 @@ schemas:
           due: {$ref: BoundedCount}
           failing: {$ref: BoundedCount, description: Those that the provider rejected or did not answer.}
           open_disputes: {$ref: BoundedCount}
+      passenger_calls: {$ref: BoundedCount, description: Needs `listPassengerCalls`.}
       emails:
         type: object
         description: Needs `listLetters`.

@@ -19,7 +19,7 @@ operations:
   cancelRun:
     route: POST /api/v1/admin/departures/{id}/cancel
     summary: Cancel a departure
-    description: Passengers are moved or refunded in full. All are notified, except those in `POST /api/v1/admin/unreachable-bookings`.
+    description: Passengers are moved or refunded in full. Those whom the news does not reach are in `GET /api/v1/admin/passenger-calls`.
       A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
     permission: {zh: 停运班次, en: Cancel a departure, roles: [dispatcher]}
     audit: with_response

@@ -298,6 +298,32 @@ operations:
       200: {description: In the order of the departures., schema: UnreachableBookings}
     errors: [BadRequest, Unauthenticated, Forbidden, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
 
+  listPassengerCalls:
+    route: GET /api/v1/admin/passenger-calls
+    summary: List the passengers who have not been told of a change to their departure
+    description: A booking is listed if its news had nowhere to go, was refused, or has waited for 15 minutes. It leaves the list when the news
+      is delivered, staff have called, or the departure has arrived. Buyers who left neither an email address nor a phone number are not listed.
+      The access is written to the audit log.
+    permission: {zh: 查看待电话通知的乘客, en: "See the passengers to call, with phone numbers", roles: [dispatcher, support]}
+    priority: order_read
+    audit: without_bodies
+    pool: console
+    responses:
+      200: {description: The earliest arrival first., schema: PassengerCalls}
+    errors: [Unauthenticated, Forbidden, Unavailable]
+
+  endPassengerCall:
+    route: DELETE /api/v1/admin/passenger-calls/{id}
+    summary: Record that staff have told a booking's passengers
+    description: It does nothing if the call has ended, or later news has replaced it.
+    permission: {zh: 将乘客标记为已通知, en: Mark passengers as told, roles: [dispatcher, support]}
+    priority: order_read
+    audit: with_response
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    responses:
+      204: {description: The call is not listed any more.}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+
   previewDepartureMessage:
     route: POST /api/v1/admin/departures/{id}/message-previews
     summary: Preview a message to the passengers of a departure
@@ -406,6 +432,36 @@ schemas:
     properties:
       bookings: {type: array, items: {$ref: UnreachableBooking}}
       truncated: {type: boolean, description: "There may be more. A request lists at most 500 bookings, and examines at most 20,000."}
+
+  PassengerCall:
+    type: object
+    required: [call_id, order_id, reference, news, written_at, reason]
+    properties:
+      call_id: {type: string}
+      order_id: {type: string}
+      reference: {$ref: OrderReference}
+      news: {type: string, enum: [train_cancelled, order_moved, schedule_changed, train_delayed, connection_missed, not_running, running_again]}
+      written_at: {type: string, format: date-time}
+      phone: {type: string, description: "The buyer's number in E.164 form, if one is known."}
+      reason:
+        type: string
+        enum: [no_email, no_mail_server, no_sms, bounced, undelivered]
+        description: "As in `UnreachableBooking`. `undelivered`: the buyer can be written to now, but this news has not arrived."
+
+  PassengerCalls:
+    type: object
+    required: [departures, truncated]
+    properties:
+      departures:
+        type: array
+        items:
+          type: object
+          x-name: DepartureCalls
+          required: [departure, calls]
+          properties:
+            departure: {$ref: BoardDeparture}
+            calls: {type: array, items: {$ref: PassengerCall}}
+      truncated: {type: boolean, description: There are more than these 500 calls.}
 
   SentDepartureMessage:
     type: object

@@ -12,7 +12,11 @@ export const title = 'reach: unverified addresses get their messages, and staff 
 const reachedBy = async (shop, token) => (({ reached_by, watch_reached_by }) => [reached_by, watch_reached_by])(await shop.must('GET', 'me', undefined, token))
 const unreachable = async (shop, ...legs) =>
   (await shop.must('POST', 'admin/unreachable-bookings', { departure_ids: legs.map(({ departure_id }) => departure_id) })).bookings.map(({ reference, phone, reason }) => [reference, phone, reason])
-const alertsText = async (shop) => (await shop.get('admin/dashboard')).health.checks.find(({ name }) => name === 'alerts')?.text_en
+const healthCheck = async (shop, wanted) => (await shop.get('admin/dashboard')).health.checks.find(({ name }) => name === wanted)
+const alertsText = async (shop) => (await healthCheck(shop, 'alerts'))?.text_en
+const calls = async (shop, ...orders) =>
+  (await shop.get('admin/passenger-calls')).departures.flatMap((each) => each.calls).filter((call) => orders.some(({ reference }) => reference === call.reference))
+const callsFor = async (...args) => (await calls(...args)).map(({ reference, news, phone, reason }) => [reference, news, phone, reason])
 
 async function sellAtCounter(shop, legs, contact) {
   const held = await shop.must('POST', 'admin/counter/orders', { legs, passengers: [traveller(shop.sold++)], ...contact })
@@ -23,6 +27,7 @@ async function sellAtCounter(shop, legs, contact) {
 async function withoutProviders(shop, { tess }) {
   shop.same('without a mail server, an account is reached only in the shop', await reachedBy(shop, tess), ['shop', 'shop'])
   shop.same('and no code is said to be on its way', outcomeOf(await shop.as(tess, 'POST', 'me/email', {})), 'email_unavailable')
+  shop.same('nor a link to reset a password', outcomeOf(await shop.as(null, 'POST', 'password-recoveries', { account: 'tess' })), 'email_unavailable')
   await shop.becomes('the dashboard says that no alert arrives', () => alertsText(shop), 'No administrator can be reached')
 
   const [own, given] = [shop.newNumber(), shop.newNumber()]
@@ -43,13 +48,49 @@ async function withoutProviders(shop, { tess }) {
 
   const publish = (runs, ...options) => run('import', 'native', shop.feedOf(runs), '--data', shop.server.data, ...options)
   lists('an import that retimes', publish({ ...trains, K1: ['HAR', '07:10', 'MIL', '09:15'] }), expected[1])
+  await shop.becomes('whoever left a number stays on the list of calls, with the latest news', () => callsFor(shop, ...sold), [
+    [sold[0].reference, 'train_cancelled', own, 'no_mail_server'], [sold[1].reference, 'schedule_changed', given, 'no_sms'],
+  ])
+  shop.same('the dashboard counts them, and they are an alert', [(await shop.get('admin/dashboard')).passenger_calls.count, (await healthCheck(shop, 'passenger_calls')).level], [2, 'warning'])
+  const [first, outdated] = await calls(shop, ...sold)
   lists('an import that withdraws their train', publish(Object.fromEntries(Object.entries(trains).filter(([key]) => key !== 'K1')), '--on-conflict', 'refund'), expected[1])
+  await until('the later news', async () => (await calls(shop, sold[1]))[0].call_id !== outdated.call_id)
+  for (const { call_id } of [first, outdated]) await shop.must('DELETE', `admin/passenger-calls/${call_id}`)
+  shop.same('a call ends when staff have made it, unless there is later news', await callsFor(shop, ...sold), [[sold[1].reference, 'train_cancelled', given, 'no_sms']])
   const logs = shop.server.output + JSON.stringify(await shop.get('admin/logbook'))
   shop.check('no number reaches the log or the audit log', ![own, given].some((each) => logs.includes(each.slice(3))))
 }
 
-async function withSms(shop) {
+async function withRefusedText(shop) {
   await shop.connect('twilio')
+  const [landline, mobile] = [shop.newNumber(), shop.newNumber()]
+  shop.sms.faults.set(landline, () => [400, { code: 21614, message: 'Not a mobile number' }])
+  const legs = await shop.route(13, 'K3')
+  const sold = [await sellAtCounter(shop, legs, { phone: landline }), await sellAtCounter(shop, legs, { phone: mobile })]
+  await shop.announce(legs[0], 'delay', { minutes: 40 })
+  await shop.sms.message(mobile, 2)
+  await shop.becomes('a text that is refused leads to a call', () => callsFor(shop, ...sold), [[sold[0].reference, 'train_delayed', landline, 'undelivered']])
+  shop.sms.faults.set(mobile, () => [503, {}])
+  await shop.announce(legs[0], 'delay', { minutes: 90 })
+  await until('an attempt', async () => (await shop.listed('waiting', sold[1]))?.attempts > 0)
+  shop.same('one that waits does not at once', await callsFor(shop, sold[1]), [])
+  await shop.passMinutes(16)
+  shop.same('but after a quarter of an hour', await callsFor(shop, sold[1]), [[sold[1].reference, 'train_delayed', mobile, 'undelivered']])
+  shop.sms.faults.clear()
+  await shop.connect('twilio')
+  await shop.becomes('and its delivery ends the call', () => callsFor(shop, sold[1]), [])
+}
+
+async function withSms(shop, { tess }) {
+  await shop.connect('twilio')
+  const [{ phone: typed }, [leg]] = [await shop.must('GET', 'me/phone', undefined, tess), await shop.route(3, 'K3')]
+  const unpaid = await shop.holdFor(tess, [leg])
+  await shop.announce(leg, 'delay', { minutes: 30 })
+  await until('the notice of the delay', async () => (await shop.must('GET', 'notices', undefined, tess)).notices.some(({ order_id }) => order_id === unpaid.order_id))
+  await shop.must('POST', `orders/${unpaid.order_id}/cancel`, {}, tess)
+  const bought = await shop.buyFor(tess, await shop.route(4, 'K3'))
+  shop.check('a number that was only typed into a profile is texted, after payment', (await shop.sms.message(typed, 1)).text.includes(bought.reference))
+
   const both = shop.newNumber()
   const sold = await sellAtCounter(shop, await shop.route(5, 'K3'), { email: 'both@example.org', phone: both })
   const token = /#token=(\S+)$/.exec((await shop.sms.message(both, 1)).text)[1]
@@ -128,6 +169,7 @@ async function withBounces(shop, { inbox }) {
   shop.check('and sees that on the booking', (await shop.must('GET', `bookings/${sold[0].order_id}`, undefined, token)).guest_email_bounced === true)
   await shop.announce(legs[0], 'delay', { minutes: 30 })
   shop.same('one with a number is texted instead', (await shop.sms.message(phone, 1)).variables.reference, sold[1].reference)
+  await shop.becomes('the other one is to be called', () => callsFor(shop, ...sold), [[sold[0].reference, 'train_delayed', undefined, 'bounced']])
   inbox.replyTo = () => 250
   await shop.must('POST', `admin/orders/${sold[0].order_id}/confirmations`)
   await shop.becomes('an email that is accepted ends that', () => unreachable(shop, ...legs), [])
@@ -138,7 +180,7 @@ export async function drill(check) {
   const [shop, inbox, hook] = [await PhoneShop.open(check, folder), await new Inbox().start(), await new HttpMock(() => ({ status: 204 })).start()]
   try {
     const scene = { tess: await shop.client.signIn('tess'), inbox, hook }
-    for (const step of [withoutProviders, withSms, withEmail, withBounces]) await step(shop, scene)
+    for (const step of [withoutProviders, withSms, withEmail, withBounces, withRefusedText]) await step(shop, scene)
   } finally {
     await shop.close()
     removeFolder(folder)

@@ -97,12 +97,26 @@ async function wrongInShop({ call }, booking, news) {
   return unsaid.length > 0 && `no notice in the shop says that ${rideText(unsaid[0].ticket)} is ${unsaid[0].kind}`
 }
 
+/** The bookings that staff are asked to call, with their phone numbers. */
+export async function readCalls({ call }) {
+  const { departures } = await call('dispatcher', 'GET', 'admin/passenger-calls')
+  return new Map(departures.flatMap(({ calls }) => calls).map(({ reference, phone }) => [reference, phone]))
+}
+
+/** Whoever left an address that nothing could be sent to must be on the list of calls while the ride is ahead. */
+function wrongInCalls(world, booking, calls) {
+  const isUnsent = ({ kind, channel, ticket }) => kind in noticeKinds && !['email', 'text'].includes(channel) && world.tally.departs(ticket) > world.tally.now()
+  const hasLaterMessage = ['email', 'text'].includes(channelOf(world, booking))
+  const unsent = booking.address && !hasLaterMessage && booking.news.find(isUnsent)
+  return unsent && !calls.has(booking.view.reference) && `nobody is asked to tell them that ${rideText(unsent.ticket)} is ${unsent.kind}`
+}
+
 /** What a buyer who knows a booking only from its messages has wrong. */
-export async function misbelief(world, booking) {
+export async function misbelief(world, booking, calls) {
   for (const [channel, wrongIn] of Object.entries({ email: wrongInEmails, text: wrongInTexts, shop: wrongInShop })) {
     const news = booking.news.filter((each) => each.channel === channel)
     const wrong = news.length > 0 && await wrongIn(world, booking, news)
     if (wrong) return wrong
   }
-  return undefined
+  return wrongInCalls(world, booking, calls)
 }

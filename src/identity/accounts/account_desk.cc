@@ -215,6 +215,10 @@ void account_desk::ask_recovery(std::string name_or_email,
     answer(refuse(refusal_code::too_many_attempts));
     return;
   }
+  if (box_ == nullptr || !box_->sends_email()) {
+    answer(refuse(refusal_code::email_unavailable));
+    return;
+  }
   auto const receipt = proofs_.new_receipt();
   decide<letters>(
       with_.writes,
@@ -369,11 +373,10 @@ void account_desk::ask_confirmation(account_id account,
       },
       [this, receipt, answer = std::move(answer)](result<letters> written) mutable {
         if (!written) return answer(std::unexpected{written.error()});
-        box_->post(std::move(written->front()),
-                   [receipt, then = std::move(answer)](result<void> const& queued) mutable {
-                     then(queued ? result<letter_receipt>{receipt}
-                                 : std::unexpected{queued.error()});
-                   });
+        box_->post(std::move(written->front()), [receipt, then = std::move(answer)](
+                                                    result<void> const& queued) mutable {
+          then(queued ? result<letter_receipt>{receipt} : std::unexpected{queued.error()});
+        });
       });
 }
 

@@ -5,6 +5,7 @@
 
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/identity.h"
+#include "identity/accounts/personal_data.h"
 #include "notify/outbox/mail_address.h"
 #include "platform/base/enum_table.h"
 
@@ -28,14 +29,19 @@ reach reach_of(identity const& people,
   auto profile = people.accounts().profile_of(account);
   if (!profile) return {};
   auto const email = outbound::mail_address_in(profile->email);
-  auto const has_phone = !profile->phone.empty();
   auto const can_email = email && box != nullptr && box->sends_email();
   auto const has_bounced = can_email && box->has_bounced(email->address);
+  // A number that was only typed into a profile is as good as a guest's.
+  auto const is_typed = (!can_email || has_bounced) && profile->phone.empty() &&
+                        about == outbound::message_subject::booking;
+  if (is_typed) profile->phone = people.personal().phone_of(account).value_or("");
+  auto const has_phone = !profile->phone.empty();
   if ((!can_email || has_bounced) && has_phone && box != nullptr &&
       box->sends_text(profile->phone, about)) {
     return {.by = reach_channel::text,
             .address = std::move(profile->phone),
             .speaks = profile->speaks,
+            .is_unverified = is_typed,
             .has_bounced = has_bounced};
   }
   if (can_email) {

@@ -257,6 +257,7 @@ void delivery_queue::set_result(letter_row& row, letter_state state, std::string
     row.content.clear();
   }
   put(row, letter_state::waiting);
+  if (state != letter_state::waiting && options_.on_end) options_.on_end(row);
   if (state == letter_state::sent) retire_failed(topic, row.id);
   order_topic(topic, false);
   stats_.sent += state == letter_state::sent ? 1U : 0U;

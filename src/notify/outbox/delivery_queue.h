@@ -71,6 +71,8 @@ class delivery_queue {
     std::function<delivery(letter_row const&, std::string_view content)> route;
     // Called on any thread when there is a receipt for commit(), never after the destructor.
     std::function<void()> on_receipt = {};
+    // Called in the transaction that records a message as sent or failed.
+    std::function<void(letter_row const&)> on_end = {};
   };
   struct statistics {
     std::uint64_t waiting = 0;

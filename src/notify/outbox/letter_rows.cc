@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "notify/outbox/call_list.h"
 #include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
@@ -103,21 +104,23 @@ std::int64_t in_sql(std::uint64_t number) {
 }  // namespace
 
 store_definition outbox_store() {
-  return {.name = "outbox.db",
-          .postgres_name = "outbox",
-          .loss = "unsent emails and notifications",
-          .is_in_first_release = true,
-          .has_personal_data = true,
-          .backup = backup_phase::before_journal,
-          .depends_on = {"identity.key"},
-          .migrations = {{1, kLetterTables}, {2, kOrderColumns}, {3, kBounceTable}},
-          .additive_migrations = {{1, 3}, {2, 3}},
-          .key = [](key_ring const& keys) { return keys.outbox; },
-          .encrypted = {{"letters", "content", "'outbox'", "id"},
-                        {"letters", "trace", "'outbox'", "id"}},
-          .exempt = {{"deleted 3 days after delivery, or 14 days after failure", {"letters"}},
-                     {"deleted with the next delivery, or after 400 days", {"bounces"}},
-                     {"one row", {"progress"}}}};
+  return {
+      .name = "outbox.db",
+      .postgres_name = "outbox",
+      .loss = "unsent emails and notifications",
+      .is_in_first_release = true,
+      .has_personal_data = true,
+      .backup = backup_phase::before_journal,
+      .depends_on = {"identity.key"},
+      .migrations = {{1, kLetterTables}, {2, kOrderColumns}, {3, kBounceTable}, {4, kCallTable}},
+      .additive_migrations = {{1, 4}, {2, 4}, {3, 4}},
+      .key = [](key_ring const& keys) { return keys.outbox; },
+      .encrypted = {{"letters", "content", "'outbox'", "id"},
+                    {"letters", "trace", "'outbox'", "id"}},
+      .exempt = {{"deleted 3 days after delivery, or 14 days after failure", {"letters"}},
+                 {"deleted with the next delivery, or after 400 days", {"bounces"}},
+                 {"deleted with the delivery, the call or the arrival", {"calls"}},
+                 {"one row", {"progress"}}}};
 }
 
 letter_rows::letter_rows(sql::connection db)

@@ -114,7 +114,11 @@ struct outbox::impl {
                .seal = seal,
                .route = [this](letter_row const& row,
                                std::string_view text) { return route(row, text); },
-               .on_receipt = [this] { worker.ring(); }},
+               .on_receipt = [this] { worker.ring(); },
+               .on_end =
+                   [this](letter_row const& row) {
+                     settle_calls(queue.rows().connection(), row, time.now());
+                   }},
               time},
         reader{open_letter_reader(folder / outbox_store().name)} {
     publish_figures();
@@ -129,7 +133,8 @@ struct outbox::impl {
   milliseconds work();
   bool commit_requests();
   void publish_figures();
-  void add(letter);
+  std::uint64_t add(letter);
+  void add(owed_news const&, std::uint64_t seq, std::optional<std::uint64_t> letter);
   std::int64_t key_of(std::string const& text, std::string const& address) const;
   std::int64_t take_key(letter&, char const* fact) const;
   void forget(std::string const& address, instant posted_until);
@@ -245,6 +250,7 @@ bool outbox::impl::commit_requests() {
     }
     if (is_tidying) {
       queue.rows().remove_bounces_before(now - kBounceKept);
+      remove_ended_calls(queue.rows().connection(), now);
       queue.rows().remove_ended(letter_state::sent, now - kSentKept);
       queue.rows().remove_ended(letter_state::failed, now - kFailedKept);
     }
@@ -287,7 +293,7 @@ std::int64_t outbox::impl::take_key(letter& about, char const* fact) const {
   return found.empty() ? 0 : key_of(found.mapped(), recipient_of(about).address);
 }
 
-void outbox::impl::add(letter about) {
+std::uint64_t outbox::impl::add(letter about) {
   auto const to = recipient_of(about);
   auto const topic = take_key(about, kTopicFact);
   auto const news = take_key(about, kNewsFact);
@@ -295,7 +301,7 @@ void outbox::impl::add(letter about) {
   auto const is_push = to.address.ends_with(".invalid");
   auto const reference = about.facts.find(kReferenceFact);
   auto const booking = reference == about.facts.end() ? "" : reference->second;
-  queue.add(
+  return queue.add(
       {.kind = std::to_underlying(about.kind),
        .is_urgent = is_urgent(about.kind),
        .give_up_at = worth_until(about, time.now()),
@@ -305,6 +311,20 @@ void outbox::impl::add(letter about) {
        .goes_first = is_disruption(about.kind) || about.kind == letter_kind::departure_message,
        .topic = topic,
        .news = news});
+}
+
+void outbox::impl::add(owed_news const& news,
+                       std::uint64_t seq,
+                       std::optional<std::uint64_t> letter) {
+  auto const subject = to_text(news.booking) + to_text(news.departure);
+  add_call(queue.rows().connection(),
+           {.id = key_of(std::to_string(seq), subject),
+            .booking = news.booking,
+            .departure = news.departure,
+            .news = news.kind,
+            .written_at = time.now(),
+            .ends_at = news.ends_at},
+           letter);
 }
 
 bool outbox::impl::is_to(letter_row const& row, std::string const& address) const {
@@ -493,17 +513,24 @@ void outbox::post(letter about, on_written tell) {
   }
 }
 
-void outbox::post_all(std::vector<letter> all, std::uint64_t seq, on_written tell) {
-  std::erase_if(all, [](letter const& one) { return !check_letter(one); });
+void outbox::post_all(std::vector<letter> all,
+                      std::vector<owed_news> owed,
+                      std::uint64_t seq,
+                      on_written tell) {
   auto const is_any_urgent =
       std::ranges::any_of(all, [](letter const& one) { return is_urgent(one.kind); });
   if (auto const full = impl_->why_full(is_any_urgent); full && !all.empty()) {
     tell(refuse(*full));
     return;
   }
-  auto apply = [&self = *impl_, letters = std::move(all), seq] {
+  auto apply = [&self = *impl_, letters = std::move(all), news = std::move(owed), seq] {
+    auto ids = std::vector<std::optional<std::uint64_t>>{};
+    ids.reserve(letters.size());
     for (auto const& one : letters) {
-      self.add(one);
+      ids.push_back(check_letter(one) ? std::optional{self.add(one)} : std::nullopt);
+    }
+    for (auto const& each : news) {
+      self.add(each, seq, each.letter ? ids.at(*each.letter) : std::nullopt);
     }
     self.queue.rows().set_position(seq);
     return result<void>{};
@@ -557,6 +584,19 @@ void outbox::drop_topics(std::vector<std::string> topics, std::string address, o
     return result<void>{};
   };
   impl_->submit({.apply = std::move(apply), .done = std::move(tell)});
+}
+
+std::vector<passenger_call> outbox::calls(std::size_t limit) {
+  auto const guard = std::lock_guard{impl_->reader_mutex};
+  return due_calls(impl_->reader.connection(), impl_->time.now(), limit);
+}
+
+void outbox::end_call(std::int64_t id, on_written tell) {
+  auto const apply = [&self = *impl_, id] {
+    remove_call(self.queue.rows().connection(), id);
+    return result<void>{};
+  };
+  impl_->submit({.apply = apply, .done = std::move(tell)});
 }
 
 void outbox::forget(std::string address, on_written tell, instant posted_until) {

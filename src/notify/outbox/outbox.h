@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "notify/outbox/call_list.h"
 #include "notify/outbox/carrier.h"
 #include "notify/outbox/delivery_queue.h"
 #include "notify/outbox/letter.h"
@@ -44,6 +45,15 @@ struct outbox_figures {
   std::uint64_t sent = 0;       // since the start, like the rest
   std::uint64_t postponed = 0;  // attempts that failed for now
   std::uint64_t failed = 0;
+};
+
+// News of a disruption that a buyer has to get, by a message or else from staff.
+struct owed_news {
+  order_id booking;
+  departure_id departure;
+  letter_kind kind{};
+  instant ends_at{};                       // as in passenger_call
+  std::optional<std::size_t> letter = {};  // the index of its email or text, if it has one
 };
 
 struct outbox_options {
@@ -99,6 +109,7 @@ class outbox final : public letter_box {
   // Letters that follow from the journal up to `seq`, all of them and that number, or nothing.
   // Those that cannot be sent (no address) are left out.
   void post_all(std::vector<letter>,
+                std::vector<owed_news>,
                 std::uint64_t seq,
                 std::move_only_function<void(result<void>)>);
   // The newest such number; nothing when there never was one. Reads the disk.
@@ -115,6 +126,11 @@ class outbox final : public letter_box {
   void drop_topics(std::vector<std::string> topics,
                    std::string address,
                    std::move_only_function<void(result<void>)>);
+
+  // As due_calls(). Reads the disk.
+  std::vector<passenger_call> calls(std::size_t limit);
+  // Staff have told the passenger. An unknown id is no error. Refusals: storage_full, stopping.
+  void end_call(std::int64_t id, std::move_only_function<void(result<void>)>);
 
   // Never sends any that is left for this address, "lina@example.org"; what it did send stays
   // listed under the masked one for three days. Refusals: storage_full, stopping, overloaded.

@@ -195,6 +195,13 @@ bool ends_only_pass_rides(booking_update const& update, order_news const& news) 
   return true;
 }
 
+// After a reversal, less than the amount may still be sent.
+std::string refund_subject(draft const& d) {
+  return d.update.reversed > minor_units{}
+             ? d.say("email.subject.refunded_after_reversal")
+             : d.say("email.subject.refunded", {{"amount", d.money(returned_by(d.update))}});
+}
+
 headline refund_headline(draft const& d, order_news const& news) {
   auto const amount = returned_by(d.update);
   if (amount == minor_units{} && ends_only_pass_rides(d.update, news)) {
@@ -202,7 +209,7 @@ headline refund_headline(draft const& d, order_news const& news) {
             d.say("email.news.rides_cancelled", {{"reference", d.reference()}})};
   }
   return {news.credit == voucher_id{}
-              ? d.say("email.subject.refunded", {{"amount", d.money(amount)}})
+              ? refund_subject(d)
               : d.say("email.subject.credited", {{"amount", d.money(amount)}}),
           d.say("email.news.refunded", {{"reference", d.reference()}})};
 }
@@ -275,8 +282,7 @@ headline headline_for(draft const& d, order_news const& news) {
             d.say("email.news.compensated", {{"reference", reference}})};
   }
   if (std::ranges::all_of(d.update.news, &order_news::is_fee_return)) {
-    return {d.say("email.subject.refunded", {{"amount", d.money(returned_by(d.update))}}),
-            d.say("email.news.fee_returned", {{"reference", reference}})};
+    return {refund_subject(d), d.say("email.news.fee_returned", {{"reference", reference}})};
   }
   switch (news.kind) {
     case letter_kind::order_ticketed:

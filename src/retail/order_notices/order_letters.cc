@@ -18,6 +18,7 @@
 #include "retail/order_notices/engine_remedies.h"
 #include "retail/order_notices/message_order.h"
 #include "retail/order_notices/order_news.h"
+#include "retail/order_notices/owed_news.h"
 #include "retail/order_notices/own_channels.h"
 #include "retail/order_notices/push_message.h"
 #include "retail/watch/watch_order.h"
@@ -67,10 +68,12 @@ bool is_about_guest_hold(letter const& message, booking_update const& update) {
          update.first_order().status == order_status::reserved;
 }
 
-// Anybody can hold seats for a stranger's number, so a guest is texted only after paying.
-bool is_text_to_unpaid_guest(letter const& message, booking_update const& update) {
+// Anybody can hold seats for a stranger's number, so an unverified one is texted only after paying.
+bool is_text_before_payment(letter const& message,
+                            booking_update const& update,
+                            recipient const& to) {
   return outbound::is_phone_number(message.to) &&
-         message.facts.contains(outbound::kOrderLinkFact) &&
+         (to.is_unverified || message.facts.contains(outbound::kOrderLinkFact)) &&
          message.kind != letter_kind::money_returned &&
          message.kind != letter_kind::refund_failed && !was_ticketed(update.first_order().status);
 }
@@ -99,6 +102,12 @@ struct row_of_news {
 struct addressed_update {
   booking_update update;
   std::vector<recipient> to;
+  std::vector<outbound::owed_news> owed;
+};
+
+struct written_news {
+  std::vector<letter> letters;
+  std::vector<outbound::owed_news> owed;
 };
 
 struct order_letters::impl {
@@ -116,7 +125,7 @@ struct order_letters::impl {
   milliseconds catch_up();
   milliseconds work();
   bool take_batch();
-  std::optional<std::vector<letter>> write(std::vector<row_of_news> const&);
+  std::optional<written_news> write(std::vector<row_of_news> const&);
   void add_updates(std::vector<order_news> const&,
                    catalog_snapshot const&,
                    std::vector<addressed_update>&);
@@ -126,7 +135,7 @@ struct order_letters::impl {
   bool quote_remedies(std::vector<addressed_update>&);
   bool is_worth_a_letter(order_news const&, stored_order const&) const;
   bool is_to_be_paid(stored_order const&) const;
-  bool post(std::vector<letter> const&, std::uint64_t seq);
+  bool post(written_news, std::uint64_t seq);
 
   parts const with;
   begun_payments payments;         // read by the thread only
@@ -153,11 +162,11 @@ milliseconds order_letters::impl::work() {
     return kRetryInterval;
   }
   try {
-    auto const letters = write(batch);
-    if (!letters) {
+    auto written = write(batch);
+    if (!written) {
       return kRetryInterval;
     }
-    if (post(*letters, seq)) {
+    if (post(*std::move(written), seq)) {
       batch.clear();
       payout_retries = 0;
       return milliseconds{0};
@@ -209,7 +218,9 @@ row_of_news order_letters::impl::news_of(std::uint64_t seq,
   for (auto const& each : records) {
     auto news = news_in(each);
     if (!with.box.sends_email() && !with.box.sms_provider()) {
-      std::erase_if(news, [](order_news const& one) { return !is_pushed(one.kind); });
+      std::erase_if(news, [](order_news const& one) {
+        return !is_pushed(one.kind) && !outbound::is_disruption(one.kind);
+      });
     }
     if (!news.empty()) {
       row.count += news.size();
@@ -233,8 +244,7 @@ void order_letters::impl::note(row_of_news row, std::size_t records) {
 }
 
 // Nothing if the engine cannot be asked now, or a payout may be about to follow.
-std::optional<std::vector<letter>> order_letters::impl::write(
-    std::vector<row_of_news> const& rows) {
+std::optional<written_news> order_letters::impl::write(std::vector<row_of_news> const& rows) {
   auto const catalog = with.catalog.current();
   auto updates = std::vector<addressed_update>{};
   for (auto const& row : rows) {
@@ -245,15 +255,21 @@ std::optional<std::vector<letter>> order_letters::impl::write(
   if (awaits_payout(updates) || !quote_remedies(updates)) {
     return std::nullopt;
   }
-  auto out = std::vector<letter>{};
-  for (auto const& [update, recipients] : updates) {
+  auto out = written_news{};
+  for (auto& [update, recipients, owed] : updates) {
+    auto own_message = std::optional<std::size_t>{};
     for (auto const& to : recipients) {
       auto message = to.is_channel ? push_message(update, catalog->schedule(), to)
                                    : booking_email(update, catalog->schedule(), with.buyers, to);
-      if (!is_about_guest_hold(message, update) && !is_text_to_unpaid_guest(message, update)) {
+      if (!is_about_guest_hold(message, update) && !is_text_before_payment(message, update, to)) {
         keep_in_order(message, update);
-        out.push_back(std::move(message));
+        if (!to.is_channel) own_message = out.letters.size();
+        out.letters.push_back(std::move(message));
       }
+    }
+    for (auto& each : owed) {
+      each.letter = own_message;
+      out.owed.push_back(each);
     }
   }
   return out;
@@ -284,8 +300,11 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
       }
     }
     try {
-      if (auto to = address(update); !to.empty()) {
-        out.push_back({std::move(update), std::move(to)});
+      auto to = address(update);
+      auto owed = news_owed_for(update);
+      if (!owed.empty() && !with.has_contact(update.first_order().account)) owed.clear();
+      if (!to.empty() || !owed.empty()) {
+        out.push_back({std::move(update), std::move(to), std::move(owed)});
       }
     } catch (corrupt_bytes const& e) {  // the messages of all other accounts go on
       report_failure("reading where to send a message about a booking", e);
@@ -363,7 +382,7 @@ bool order_letters::impl::awaits_payout(std::vector<addressed_update> const& upd
 bool order_letters::impl::quote_remedies(std::vector<addressed_update>& updates) {
   auto disrupted = std::vector<booking_update*>{};
   for (auto& each : updates) {
-    if (each.update.may_have_remedies()) {
+    if (!each.to.empty() && each.update.may_have_remedies()) {
       disrupted.push_back(&each.update);
     }
   }
@@ -395,9 +414,10 @@ bool order_letters::impl::is_to_be_paid(stored_order const& order) const {
          order.expires_at > with.time.now();
 }
 
-bool order_letters::impl::post(std::vector<letter> const& letters, std::uint64_t seq) {
-  auto const stored =
-      await_result<void>([&](auto done) { with.box.post_all(letters, seq, std::move(done)); });
+bool order_letters::impl::post(written_news news, std::uint64_t seq) {
+  auto const stored = await_result<void>([&](auto done) {
+    with.box.post_all(std::move(news.letters), std::move(news.owed), seq, std::move(done));
+  });
   return stored.has_value();
 }
 

@@ -44,6 +44,8 @@ class order_letters final : public durable_listener {
     // All addresses to write to; none for who wants, or can have, no such letter. Blocks on the
     // disk at the most.
     std::function<std::vector<recipient>(account_id, outbound::letter_kind)> who;
+    // Whether the account has left an email address or a phone number, even one that is of no use.
+    std::function<bool(account_id)> has_contact = [](account_id) { return true; };
     // As log::some_after, while `sales` is ready. Blocks.
     std::function<std::vector<journal::row>(std::uint64_t after, std::size_t bytes)> read_journal =
         {};

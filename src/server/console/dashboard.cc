@@ -46,9 +46,11 @@ constexpr auto kCountedMax = std::size_t{100};
 constexpr auto kNewestFailure = std::numeric_limits<std::int64_t>::max();
 
 struct dashboard_state {
-  dashboard_state(logbook& log, health::check_list const& all) : views{log}, checks{all} {}
+  dashboard_state(leader_services const& server, health::check_list const& all)
+      : views{server.audit_log}, box{*server.mail}, checks{all} {}
 
   view_audit views;
+  outbound::outbox& box;  // also while nothing can be sent
   health::check_list const& checks;
   // What cannot be sold changes only with the catalog and the day.
   std::mutex mutex;
@@ -261,6 +263,9 @@ result<contract::Dashboard> get_dashboard(request_context const& c, dashboard_st
   if (show("unsellable", "listDrafts")) out.unsellable = dashboard_unsellable(c, state, now);
   if (show("payments", "listFailedPayments")) out.payments = dashboard_payments(c, now);
   if (show("refunds", "listPayouts")) out.refunds = dashboard_refunds(c);
+  if (show("passenger_calls", "listPassengerCalls")) {
+    out.passenger_calls = bounded_count(state.box.calls(kCountedMax + 1).size());
+  }
   if (show("emails", "listLetters")) out.emails = dashboard_emails(c);
   if (show("providers", "listServiceFailures")) out.providers = dashboard_providers(c, now);
   if (show("health", "listJobs")) out.health = dashboard_health(c, state.checks);
@@ -304,8 +309,7 @@ result<contract::FailedPayments> list_failed_payments(
 }  // namespace
 
 void add_dashboard_endpoints(endpoint_table& table, health::check_list const& checks) {
-  auto const state =
-      std::make_shared<dashboard_state>(table.environment->leader.value().audit_log, checks);
+  auto const state = std::make_shared<dashboard_state>(table.environment->leader.value(), checks);
   table.add<op::getDashboard>(
       [state](request_context const& c) { return get_dashboard(c, *state); });
   table.add<op::listFailedPayments>(list_failed_payments);

@@ -67,6 +67,7 @@ void add_order_correction_endpoints(endpoint_table&);
 void add_order_export_endpoints(endpoint_table&);
 void add_order_search_endpoints(endpoint_table&);
 void add_order_timeline_endpoints(endpoint_table&);
+void add_passenger_call_endpoints(endpoint_table&);
 void add_payout_endpoints(endpoint_table&);
 void add_price_test_endpoints(endpoint_table&);
 void add_promo_code_endpoints(endpoint_table&);

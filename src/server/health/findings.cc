@@ -231,6 +231,17 @@ finding stuck_payments_finding(std::size_t count, std::string cause) {
           std::move(cause)};
 }
 
+finding passenger_calls_finding(std::size_t count, service_day today) {
+  if (count == 0) return {level::ok, {"没有", "None"}};
+  auto const text =
+      count > kCallsCountedMax ? fmt::format("{}+", kCallsCountedMax) : std::to_string(count);
+  // The day is the subject, so that there is one alert on each day that has calls.
+  return {.is = level::warning,
+          .summary = {fmt::format("{} 个订单未收到通知", text),
+                      fmt::format("Bookings not told: {}", text)},
+          .subjects = {to_text(today)}};
+}
+
 std::optional<finding> certificates_finding(std::span<named_certificate const> files,
                                             check_time const& time) {
   auto worst = std::optional<finding>{};

@@ -52,6 +52,8 @@ finding service_finding(service_failures const&,
                         failure_filter = nullptr);
 // Of payments and refunds that are being retried.
 finding stuck_payments_finding(std::size_t count, std::string cause);
+inline constexpr auto kCallsCountedMax = std::size_t{100};
+finding passenger_calls_finding(std::size_t count, service_day today);
 
 struct named_certificate {
   std::string name;

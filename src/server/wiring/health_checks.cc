@@ -227,6 +227,20 @@ health::check_list health_checks(server& s) {
                      "Check the balance of the SMS account, and its keys and templates under Go "
                      "live."},
                     [&s] { return s.notify.post.box().sms_provider() != nullptr; }),
+      {.name = "passenger_calls",
+       .label = {"待电话通知", "Passengers to call"},
+       .advice = {"他们的班次有变动，但没有收到邮件或短信。请在“待电话通知”页面逐一联系。",
+                  "Their departure has changed, and no email or text has reached them. Their "
+                  "numbers are under Passengers to call."},
+       .page = "/passenger-calls",
+       .alert_after = kLastsFor,
+       .resolve_after = kStaysAwayFor,
+       .run =
+           [&s] {
+             return health::passenger_calls_finding(
+                 s.notify.post.box().calls(health::kCallsCountedMax + 1).size(),
+                 s.catalog.current()->schedule().today(s.env.time.now()));
+           }},
       provider_check(s, payment::brand::stripe, {"Stripe", "Stripe"}),
       provider_check(s, payment::brand::alipay, {"支付宝", "Alipay"}),
       provider_check(s, payment::brand::wechat_pay, {"微信支付", "WeChat Pay"}),

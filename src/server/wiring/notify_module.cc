@@ -40,6 +40,11 @@ reach notify_module::reach_of(account_id account, outbound::message_subject abou
   return chepiao::reach_of(accounts_, &post.box(), account, about);
 }
 
+bool notify_module::has_contact(account_id account) {
+  auto const person = reach_of(account, outbound::message_subject::booking);
+  return person.gets_messages() || person.why_not != unreachable_reason::no_email;
+}
+
 std::optional<recipient> notify_module::mail_recipient(account_id account,
                                                        outbound::letter_kind kind) {
   auto const person = reach_of(account, outbound::subject_of(kind));

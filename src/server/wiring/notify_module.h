@@ -24,6 +24,8 @@ class notify_module final : public server_module {
   own_channels& channels() { return post.channels(); }
   // These three read the database.
   reach reach_of(account_id, outbound::message_subject);
+  // Whether the account has left an email address or a phone number.
+  bool has_contact(account_id);
   // The account's push channels, and its email address or phone.
   std::vector<recipient> recipients(account_id, outbound::letter_kind);
   // Of those, the email address or phone.

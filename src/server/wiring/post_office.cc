@@ -105,7 +105,7 @@ std::uint64_t post_office::letters_end(std::uint64_t journal_end) {
   auto const end = std::min(known.value_or(journal_end), journal_end);
   if (known != end) {
     auto const stored =
-        await_result<void>([&](auto done) { box_->post_all({}, end, std::move(done)); });
+        await_result<void>([&](auto done) { box_->post_all({}, {}, end, std::move(done)); });
     if (!stored) {
       throw std::runtime_error{"outbox.db cannot be written"};
     }

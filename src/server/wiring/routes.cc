@@ -162,6 +162,7 @@ void add_console_endpoints(api::endpoint_table& table, server& s) {
   console::add_departure_message_endpoints(table);
   console::add_departure_operation_endpoints(table);
   console::add_unreachable_booking_endpoints(table);
+  console::add_passenger_call_endpoints(table);
   console::add_draft_endpoints(table);
   console::add_draft_entity_endpoints(table);
   console::add_email_endpoints(table);

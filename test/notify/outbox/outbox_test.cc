@@ -214,7 +214,7 @@ TEST_F(letters_that_wait, follow_from_the_journal_with_their_place_in_it) {
   auto nowhere = some_letter(letter_kind::order_ticketed);
   nowhere.to = "nowhere";
   auto const outcome = outcome_of([&](auto tell) {
-    box->post_all({some_letter(letter_kind::order_ticketed), nowhere}, 42, std::move(tell));
+    box->post_all({some_letter(letter_kind::order_ticketed), nowhere}, {}, 42, std::move(tell));
   });
   EXPECT_TRUE(outcome);
   EXPECT_EQ(box->position(), 42U);

@@ -749,6 +749,29 @@ TEST_F(letters_about_orders, say_whether_a_reversal_has_ended_the_ticket) {
   EXPECT_FALSE(email_says(ended[0], "Your refund is"));
 }
 
+TEST_F(letters_about_orders, promise_no_amount_in_the_subject_of_a_refund_after_a_reversal) {
+  buy(1, kAlice);
+  auto const price = test::ticket_from_to(0, 0, 1).price;
+  auto const begun = payment_begun{.payment = {.high = 1, .low = 2},
+                                   .order = order_number(1),
+                                   .account = kAlice,
+                                   .method = payment_method::stripe,
+                                   .money = {},
+                                   .amount = price};
+  told_of({begun, order_ticketed{order_number(1)}});
+  told_of({reversal_recorded{.payment = begun.payment,
+                             .what = {.kind = reversal_kind::external_refund,
+                                      .state = reversal_state::completed,
+                                      .reference = "re_1",
+                                      .amount = minor_units{100}}}});
+  auto refund = tickets_refunded{.order = order_number(1), .tickets = {0}, .amount = price};
+  refund.refunded_to = {{.payment = begun.payment, .method = begun.method, .amount = price}};
+  auto const told = told_of({refund});
+  ASSERT_EQ(told.size(), 1U);
+  EXPECT_TRUE(email_says(told[0], "is not paid twice"));
+  EXPECT_FALSE(email_says(told[0], "Your refund of"));
+}
+
 TEST_F(letters_about_orders, name_the_cancellation_that_a_payment_came_after) {
   buy(1, kAlice);
   auto const begun = payment_begun{.payment = {.high = 1, .low = 2},

@@ -1,5 +1,5 @@
 // The operation in which buyers read their emails, texts and notices in the shop.
-import { misbelief } from '../messages.mjs'
+import { misbelief, readCalls } from '../messages.mjs'
 import { Timeout, until } from '../stage.mjs'
 
 export const mail = {
@@ -14,7 +14,8 @@ export const mail = {
       // Messages follow their step by a moment, so what is still wrong after the wait is the law's to report.
       await until('the messages', async () => {
         misbeliefs.clear()
-        for (const booking of unread) misbeliefs.set(booking, await misbelief(world, booking))
+        const calls = await readCalls(world)
+        for (const booking of unread) misbeliefs.set(booking, await misbelief(world, booking, calls))
         unread = unread.filter((booking) => misbeliefs.get(booking))
         return unread.length === 0
       }).catch((error) => {

@@ -78,6 +78,16 @@ export default async function ({ open, step, t, server: { url } }) {
     await staff.inspect('cancelled')
   })
 
+  await step('the dashboard leads to that call, which staff mark as made', async () => {
+    await staff.goto('/')
+    await page.getByRole('main').getByRole('link', { name: t('c.dashboard.attention.passengerCalls') }).first().click()
+    const call = page.getByRole('listitem').filter({ hasText: phone })
+    await call.waitFor()
+    await staff.inspect('calls')
+    await staff.button(t('c.departures.calls.mark'), call).click()
+    await page.getByText(t('c.departures.calls.empty')).waitFor()
+  })
+
   await step('the list exports its tickets', async () => {
     await staff.goto('/orders?status=TICKETED')
     await staff.inspect('list')

@@ -3428,7 +3428,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel a departure
-         * @description Passengers are moved or refunded in full. All are notified, except those in `POST /api/v1/admin/unreachable-bookings`. A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
+         * @description Passengers are moved or refunded in full. Those whom the news does not reach are in `GET /api/v1/admin/passenger-calls`. A departure on its way is shortened to the stop that it has reached. A repeated request is refused as `already_cancelled`, unless it has `move_to` for tickets that were kept.
          */
         post: operations["cancelRun"];
         delete?: never;
@@ -4692,6 +4692,46 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/passenger-calls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the passengers who have not been told of a change to their departure
+         * @description A booking is listed if its news had nowhere to go, was refused, or has waited for 15 minutes. It leaves the list when the news is delivered, staff have called, or the departure has arrived. Buyers who left neither an email address nor a phone number are not listed. The access is written to the audit log.
+         */
+        get: operations["listPassengerCalls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/passenger-calls/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Record that staff have told a booking's passengers
+         * @description It does nothing if the call has ended, or later news has replaced it.
+         */
+        delete: operations["endPassengerCall"];
         options?: never;
         head?: never;
         patch?: never;
@@ -8452,7 +8492,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Request a password reset */
+        /**
+         * Request a password reset
+         * @description Without a mail server it is refused with `email_unavailable`.
+         */
         post: operations["askRecovery"];
         delete?: never;
         options?: never;
@@ -12732,6 +12775,8 @@ export interface components {
             health?: components["schemas"]["DashboardHealth"];
             /** @description The average load of today's departures, empty ones included; null if none runs. Needs `getSegmentLoadReport`. */
             load_permille?: number | null;
+            /** @description Needs `listPassengerCalls`. */
+            passenger_calls?: components["schemas"]["BoundedCount"];
             /** @description Needs `listFailedPayments`. */
             payments?: {
                 /** @description Ended without money. */
@@ -16094,6 +16139,30 @@ export interface components {
             /** @description Name; empty when it was erased. */
             name: string;
             type: components["schemas"]["PassengerType"];
+        };
+        PassengerCall: {
+            call_id: string;
+            /** @enum {string} */
+            news: "train_cancelled" | "order_moved" | "schedule_changed" | "train_delayed" | "connection_missed" | "not_running" | "running_again";
+            order_id: string;
+            /** @description The buyer's number in E.164 form, if one is known. */
+            phone?: string;
+            /**
+             * @description As in `UnreachableBooking`. `undelivered`: the buyer can be written to now, but this news has not arrived.
+             * @enum {string}
+             */
+            reason: "no_email" | "no_mail_server" | "no_sms" | "bounced" | "undelivered";
+            reference: components["schemas"]["OrderReference"];
+            /** Format: date-time */
+            written_at: string;
+        };
+        PassengerCalls: {
+            departures: {
+                calls: components["schemas"]["PassengerCall"][];
+                departure: components["schemas"]["BoardDeparture"];
+            }[];
+            /** @description There are more than these 500 calls. */
+            truncated: boolean;
         };
         Passengers: {
             passengers: {
@@ -28671,6 +28740,53 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listPassengerCalls: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The earliest arrival first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassengerCalls"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    endPassengerCall: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The call is not listed any more. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listPayouts: {
         parameters: {
             query?: {
@@ -36066,6 +36182,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
+            409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];

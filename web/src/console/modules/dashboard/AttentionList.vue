@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Failed payments, refunds, emails and provider calls.
+// Passengers to call, and failed payments, refunds, emails and provider calls.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '../../composables/useFormat'
@@ -22,6 +22,7 @@ function row(name: string, found: BoundedCount | number | undefined, tone: Tone,
 const rows = computed(() => {
   const { payments, refunds, emails, providers } = dashboard
   return [
+    ...row('passengerCalls', dashboard.passenger_calls, 'danger', '/passenger-calls'),
     ...row('failedPayments', payments?.failed_today, 'warn', '/payouts/failed-payments'),
     ...row('retriedPayments', payments?.retrying, 'danger', '/payouts/failed-payments'),
     ...row('refundsDue', refunds?.due, 'warn', '/payouts'),

@@ -21,7 +21,7 @@ const format = useFormat()
 const dashboard = useResource((signal) => dashboardApi.read(signal), { refreshMs: 5000 })
 
 const hasMain = computed(() => Boolean(dashboard.data?.sales ?? dashboard.data?.departures))
-const hasFailures = computed(() => (['payments', 'refunds', 'emails', 'providers'] as const).some((part) => dashboard.data?.[part]))
+const hasFailures = computed(() => (['passenger_calls', 'payments', 'refunds', 'emails', 'providers'] as const).some((part) => dashboard.data?.[part]))
 const hasSide = computed(() => hasFailures.value || Boolean(dashboard.data?.health ?? dashboard.data?.waitlist))
 </script>
 

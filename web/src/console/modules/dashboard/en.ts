@@ -19,6 +19,7 @@ export default {
   },
   attention: {
     heading: 'Needs attention',
+    passengerCalls: 'Passengers to call',
     failedPayments: 'Failed payments today',
     retriedPayments: 'Payments with an unknown result',
     refundsDue: 'Refunds due',

@@ -17,6 +17,7 @@ export default {
   },
   attention: {
     heading: '待处理事项',
+    passengerCalls: '待电话通知',
     failedPayments: '今日失败的支付',
     retriedPayments: '结果未知的支付',
     refundsDue: '待退款项',

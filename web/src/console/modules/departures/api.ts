@@ -1,4 +1,4 @@
-import { get, post } from '@/api/client'
+import { get, post, remove } from '@/api/client'
 import type { Body, Query } from '@/api/contract'
 import type { Schemas } from '@/api/types'
 
@@ -6,6 +6,7 @@ export type BoardDeparture = Schemas['BoardDeparture']
 export type BoardStop = Schemas['BoardStop']
 export type Chart = Schemas['DepartureChart']
 export type ChartTicket = Schemas['ChartTicket']
+export type PassengerCall = Schemas['PassengerCall']
 export type SeatSelection = Schemas['BlockSeats']
 // By ticket id.
 export type PassengerNames = ReadonlyMap<string, Schemas['DeparturePassengers']['passengers'][number]>
@@ -19,6 +20,8 @@ const seatsPerRequest = 256
 
 export const departuresApi = {
   unreachable: (departure_ids: string[], signal: AbortSignal) => post('/admin/unreachable-bookings', { body: { departure_ids }, signal }),
+  calls: (signal: AbortSignal) => get('/admin/passenger-calls', { signal }),
+  endCall: (id: string) => remove('/admin/passenger-calls/{id}', { path: { id } }),
   previewMessage: (id: string, text: string) => post('/admin/departures/{id}/message-previews', { path: { id }, body: { text } }),
   sendMessage: (id: string, text: string, key: string) => post('/admin/departures/{id}/messages', { path: { id }, body: { text }, key }),
   board: (query: Query<'/admin/departures'>, signal: AbortSignal) => get('/admin/departures', { query, signal }),

@@ -200,8 +200,17 @@ export default {
     heading: '{count} booking gets no email or text. Tell its passengers yourself: | {count} bookings get no email or text. Tell their passengers yourself:',
     passengers: '{count} passenger | {count} passengers',
     noPhone: 'no phone number',
-    reasons: { no_email: 'no email address', no_mail_server: 'email is not set up', no_sms: 'SMS is not set up for this number', bounced: 'emails bounce', too_long: 'too long for a text' },
+    reasons: { no_email: 'no email address', no_mail_server: 'email is not set up', no_sms: 'SMS is not set up for this number', bounced: 'emails bounce', too_long: 'too long for a text', undelivered: 'the message has not been delivered' },
     truncated: 'Not all bookings that cannot be reached are listed.',
+  },
+  calls: {
+    title: 'Passengers to call',
+    description: 'Their departure has changed, and no email or text has reached them. Open a booking to see what to tell them.',
+    empty: 'Nobody needs a call',
+    open: 'Open the departure',
+    mark: 'Mark as told',
+    marked: '{reference} is marked as told',
+    truncated: 'More bookings appear when these have been told.',
   },
   manifest: {
     title: 'Crew manifest',

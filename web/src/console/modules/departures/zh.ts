@@ -183,8 +183,17 @@ export default {
     heading: '以下 {count} 个订单收不到邮件或短信，请自行通知乘客：',
     passengers: '{count} 位乘客',
     noPhone: '未留电话',
-    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', bounced: '邮件被退回', too_long: '内容超出短信长度' },
+    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', bounced: '邮件被退回', too_long: '内容超出短信长度', undelivered: '消息尚未送达' },
     truncated: '收不到通知的订单未全部列出。',
+  },
+  calls: {
+    title: '待电话通知',
+    description: '这些乘客的班次有变动，但没有收到邮件或短信。打开订单可查看需要告知的内容。',
+    empty: '没有需要电话通知的乘客',
+    open: '查看班次',
+    mark: '标记为已通知',
+    marked: '{reference} 已标记为已通知',
+    truncated: '处理完这些订单后，将显示其余订单。',
   },
   manifest: { title: '乘务名单', text: '按席位列出已售车票。PDF 另列各站上下车的席位。下载会记入审计日志。', format: '格式', language: '语言', names: '包含姓名和部分隐藏的证件号码', download: '下载' },
 }
