@@ -46,8 +46,8 @@ const stock = {
       const [kept] = extras.wheelchair.seats
       const hadSeat = (ticket) => [...event.before.tickets, ...event.booking.formerHold ?? []].some((old) => isSameRide(old, ticket)
         || (ticket.replaces.includes(old.id) && old.who === ticket.who && old.seat === ticket.seat))
-      // A disruption frees seats party by party, and the waitlist gets them as they come.
-      const given = (event.disrupted && event.booking.via === 'waitlist' ? [...touched.values()] : [event.before]).flatMap(({ tickets }) => tickets.filter(isHeld))
+      // A disruption, or going live, frees seats party by party, and the waitlist gets them as they come.
+      const given = ((event.disrupted || event.wentLive) && event.booking.via === 'waitlist' ? [...touched.values()] : [event.before]).flatMap(({ tickets }) => tickets.filter(isHeld))
       return first(newlyPlaced(event).filter((ticket) => ticket.seat && !hadSeat(ticket) && !ticket.extras.includes('seat')), (ticket) => {
         const free = tally.freeSeats(ticket).filter((seat) => !given.some((old) => old.seat === seat && overlaps(old, ticket)))
         return (ticket.extras.includes('wheelchair') ? free.includes(kept) : ticket.seat === kept && free.length > 0)

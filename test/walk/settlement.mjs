@@ -46,7 +46,7 @@ function addedPassLegs(given, received) {
   return legs.filter((ticket, i) => ticket.pass && (!old[i]?.pass || old[i].takesNoRide))
 }
 
-export function settle({ tally, touched }, event) {
+export function settle({ tally, touched, bookings }, event) {
   const { booking, given, received, request } = event
   const before = touched.get(booking)
   const had = before.tickets.filter((ticket) => ticket.status === 'TICKETED')
@@ -63,6 +63,7 @@ export function settle({ tally, touched }, event) {
   const [first, last] = [journey.legs.findIndex(isGiven), journey.legs.findLastIndex(isGiven)]
   const booked = journey.legs.map(rideOf)
   const isChange = request.kind === 'change'
+  const isOnEndedPass = ({ pass }) => [...bookings.values()].some(({ reference, cardPrice }) => reference === pass && cardPrice === 0)
   const hasRight = given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies)
   return {
     had, journey, fees, priceBefore, priceAfter, hasRight,
@@ -70,8 +71,8 @@ export function settle({ tally, touched }, event) {
     price: priceAfter - priceBefore + fees,
     /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
     surplus: before.net - booking.fees - priceBefore,
-    /** What a disruption has already returned for the tickets given up. */
-    refunded: sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => ticket.price),
+    /** What a disruption has already returned for the tickets given up. A ride went back to its pass, whose money may have gone back since. */
+    refunded: sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => (isOnEndedPass(ticket) ? fullPrice(ticket) : ticket.price)),
     /** What earlier steps have kept for lost discounts. */
     reclaimed: Math.max(0, before.view.money.fees.amount - booking.fees),
     /** By how much its discounts have grown. */

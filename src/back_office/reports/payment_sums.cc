@@ -88,6 +88,7 @@ void payment_sums::apply(reversal_recorded const& e, event_time const& when) {
            is_completed ? what.amount : minor_units{});
   if (auto const payment = provider_payment(e.payment)) {
     if (e.reopens) add_paid_out(*payment, -count(what.amount), when);
+    if (!is_counted(payment->id)) add_paid_out(*payment, count(last_change_.withdrawn), when);
     update_loss(*payment, 0, when);
   }
 }
@@ -128,8 +129,11 @@ void payment_sums::update_loss(payment_terms const& payment,
   auto const lost = sums.integer(0) - covered;
   run_once(db_, "REPLACE INTO report_losses VALUES (?, ?, ?)", id, covered, lost);
   last_change_.lost = minor_units{lost - lost_before};
-  if (lost != lost_before && is_counted(payment.id)) {
+  if (lost == lost_before) return;
+  if (is_counted(payment.id)) {
     days_.add(when, sales_key_of(payment), {.reversals = lost - lost_before});
+  } else {
+    test_money_.add(payment.money, when.day, ledger_account::reversals, lost_before - lost);
   }
 }
 

@@ -394,6 +394,9 @@ class sales_sums final : public reporting_fold {
                           : e.amount > minor_units{} ? voucher_movement::goodwill
                                                      : voucher_movement::voided;
     move_voucher(e.voucher, e.money, movement, std::abs(count(e.amount)));
+    if (!counts_test_orders_ && is_test_voucher(e.voucher)) {
+      test_money_.add(e.money, now_.day, ledger_account::goodwill, -count(e.amount));
+    }
   }
 
   void move_voucher(voucher_id id, currency money, voucher_movement why, std::int64_t amount) {

@@ -39,11 +39,13 @@ bool is_test_order(book const& b, std::uint32_t slot, order_status status) {
     }
     auto const* const change = b.changes().find(slot);
     auto const has_credit = change != nullptr && change->credit > minor_units{};
-    for (auto const& part : has_credit ? change->parts() : ticket_set{}) {
+    // A ticket that costs nothing, such as a companion's, is as real as the one that it replaces.
+    auto const is_free = change != nullptr && b.due(slot) == minor_units{};
+    for (auto const& part : has_credit || is_free ? change->parts() : ticket_set{}) {
       auto const old = b.slot_of(part.order);
       if (old == book::kNone) {  // it has left memory, but real money would have moved on
         auto const real = b.payments().funding_left(b.order(slot).id);
-        if (!real || *real < worth_of_valid_tickets(b, slot)) return true;
+        if (has_credit && (!real || *real < worth_of_valid_tickets(b, slot))) return true;
       } else if (std::ranges::count(sources, old) == 0) {
         sources.push_back(old);
       }
@@ -59,6 +61,12 @@ money_kinds money_so_far(book const& b, std::uint32_t slot) {
   auto const& own = b.order(slot);
   for (auto i = std::size_t{0}; b.has_offers() && i < own.tickets; ++i) {
     if (auto const& pass = b.offer(b.ticket(own, i))->pass) add(pass->is_test);
+  }
+  if (auto const* const waiting = b.waitlist().find(slot)) {  // it has no tickets yet
+    for (auto const& who : waiting->passengers) {
+      auto const pass = who.offer->pass ? b.slot_of(who.offer->pass->pass) : book::kNone;
+      if (pass != book::kNone) add(is_test_order(b, pass, order_status::ticketed));
+    }
   }
   if (auto const* const change = b.changes().find(slot)) {
     if (auto const old = b.slot_of(change->old_order); old != book::kNone) {
