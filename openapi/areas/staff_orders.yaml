@@ -304,7 +304,7 @@ operations:
     description: A booking is listed if its news had nowhere to go, was refused, or has waited for 15 minutes. It leaves the list when the news
       is delivered, staff have called, or the departure has arrived. Buyers who left neither an email address nor a phone number are not listed.
       The access is written to the audit log.
-    permission: {zh: 查看待电话通知的乘客, en: "See the passengers to call, with phone numbers", roles: [dispatcher, support]}
+    permission: {zh: 查看待电话通知的乘客, en: "See the passengers to call, with phone numbers", roles: [clerk, dispatcher, support]}
     priority: order_read
     audit: without_bodies
     pool: console
@@ -316,7 +316,7 @@ operations:
     route: DELETE /api/v1/admin/passenger-calls/{id}
     summary: Record that staff have told a booking's passengers
     description: It does nothing if the call has ended, or later news has replaced it.
-    permission: {zh: 将乘客标记为已通知, en: Mark passengers as told, roles: [dispatcher, support]}
+    permission: {zh: 将乘客标记为已通知, en: Mark passengers as told, roles: [clerk, dispatcher, support]}
     priority: order_read
     audit: with_response
     parameters: [{name: id, in: path, required: true, schema: {type: string}}]

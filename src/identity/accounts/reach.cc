@@ -31,13 +31,16 @@ reach reach_of(identity const& people,
   auto const email = outbound::mail_address_in(profile->email);
   auto const can_email = email && box != nullptr && box->sends_email();
   auto const has_bounced = can_email && box->has_bounced(email->address);
+  auto const needs_text = !can_email || has_bounced;
+  auto const is_urgent = about == outbound::message_subject::disruption;
   // A number that was only typed into a profile is as good as a guest's.
-  auto const is_typed = (!can_email || has_bounced) && profile->phone.empty() &&
-                        about == outbound::message_subject::booking;
+  auto const is_typed = profile->phone.empty() &&
+                        (is_urgent || (needs_text && about == outbound::message_subject::booking));
   if (is_typed) profile->phone = people.personal().phone_of(account).value_or("");
   auto const has_phone = !profile->phone.empty();
-  if ((!can_email || has_bounced) && has_phone && box != nullptr &&
-      box->sends_text(profile->phone, about)) {
+  auto const is_texted = (needs_text || is_urgent) && has_phone && box != nullptr &&
+                         box->sends_text(profile->phone, about);
+  if (needs_text && is_texted) {
     return {.by = reach_channel::text,
             .address = std::move(profile->phone),
             .speaks = profile->speaks,
@@ -50,6 +53,7 @@ reach reach_of(identity const& people,
             .speaks = profile->speaks,
             .is_unverified = !profile->is_email_confirmed,
             .has_bounced = has_bounced,
+            .also_texted = is_texted ? std::move(profile->phone) : "",
             .why_not = unreachable_reason::bounced};
   }
   return {.speaks = profile->speaks,

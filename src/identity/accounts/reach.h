@@ -31,6 +31,7 @@ struct reach {
   // The mail server refuses the email address. If there is no number to text, email is tried
   // again.
   bool has_bounced = false;
+  std::string also_texted = {};  // the number that gets a disruption beside the email address
   unreachable_reason why_not{};  // unless is_reached()
 
   bool gets_messages() const { return by != reach_channel::shop; }

@@ -20,6 +20,7 @@ void add_call(sql::connection& db,
   auto const departure = to_text(call.departure);
   auto const due_at = instant{letter ? call.written_at + kDeliveryTimeMax : call.written_at};
   run_once(db, "DELETE FROM calls WHERE booking = ? AND departure = ?", booking, departure);
+  if (call.ends_at <= call.written_at) return;
   run_once(db, "INSERT INTO calls VALUES (?, ?, ?, ?, ?, ?, ?, ?)", call.id, booking, departure,
            call.news, static_cast<std::int64_t>(letter.value_or(0)), call.written_at, due_at,
            call.ends_at);

@@ -76,11 +76,13 @@ constexpr bool is_disruption(letter_kind kind) {
 // What a message is about, as far as that limits the channels that can carry it.
 enum class message_subject : std::uint8_t {
   booking,
+  disruption,    // of a booking: too urgent for one channel, whose address may be mistyped
   watch_search,  // a watch job that has booked nothing
   work,          // alerts and notices for staff and agents, which are never texted
 };
 
 constexpr message_subject subject_of(letter_kind kind) {
+  if (is_disruption(kind)) return message_subject::disruption;
   return kind == letter_kind::seats_seen || kind == letter_kind::watch_stopped ||
                  kind == letter_kind::watch_disrupted
              ? message_subject::watch_search

@@ -478,7 +478,7 @@ std::shared_ptr<sms_service const> outbox::sms_provider() const {
 bool outbox::sends_text(std::string_view number, message_subject about) const {
   auto const provider = sms_provider();
   return provider && provider->accepts(number) &&
-         (about == message_subject::booking ||
+         (about == message_subject::booking || about == message_subject::disruption ||
           (about == message_subject::watch_search && provider->takes_watch_news(number)));
 }
 

@@ -223,9 +223,6 @@ class invoice_pages {
         draw_sum(p_, y_, fmt::format("{} {}{}", i_.label("invoice.tax"), rate, base),
                  invoice_amount(each.tax(), i_), false);
       }
-    } else {
-      y_ += kSumHeight;
-      draw_sum(p_, y_, i_.label("invoice.untaxed"), "", false);
     }
     y_ += 20;
     draw_sum(p_, y_, i_.label("invoice.total"),

@@ -8,6 +8,7 @@
 #include "retail/order_notices/email_draft.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/command/expected_times.h"
+#include "sales/event/tender_names.h"
 #include "sales/journeys/leg_title.h"
 #include "sales/live_catalog/offset_at.h"
 
@@ -81,8 +82,9 @@ std::vector<std::string> figures_of(draft const& d, ticket_route const& route, b
                                         first.kind == letter_kind::running_again);
   auto const is_retimed = !first.is_swap && has_news_of(d, letter_kind::schedule_changed, route);
   // A delay that is too small to be news itself can still break a connection.
-  auto const is_late_feeder = first.kind == letter_kind::connection_missed &&
-                              first.departure == leg.departure && status.arrival_delay > seconds{0};
+  auto const is_late_feeder =
+      first.kind == letter_kind::connection_missed && status.arrival_delay > seconds{0} &&
+      (first.departure == leg.departure || expected_arrival(route) > first.at);
   auto const has_new_platform = has_news_of(d, letter_kind::platform_changed, route);
   auto const platform = [&](std::string const& name) {
     return d.on(leg)("email.itinerary.platform", {{"platform", name}});
@@ -93,7 +95,8 @@ std::vector<std::string> figures_of(draft const& d, ticket_route const& route, b
     out.push_back(d.say(
         "sms.pay_by", {{"time", short_time(until, offset_at(d.schedule, leg.from, until), d.in)}}));
   }
-  if (is_retimed) out.push_back(new_times_text(d, leg));
+  // With a delay, the expected time follows instead.
+  if (is_retimed && status.departure_shift() == seconds{0}) out.push_back(new_times_text(d, leg));
   out.push_back(new_seats_text(d, leg));
   if (has_news_of(d, letter_kind::train_delayed, route) || is_late_feeder ||
       ((is_to_board || is_retimed) && status.departure_shift() != seconds{0})) {
@@ -107,6 +110,26 @@ std::vector<std::string> figures_of(draft const& d, ticket_route const& route, b
   }
   std::erase(out, "");
   return out;
+}
+
+// What the reader can do, or gets back. Empty if the headline says it all.
+std::string next_step_text(draft const& d) {
+  auto const& first = d.update.news.front();
+  if (first.kind == letter_kind::not_running && first.is_kept) return d.say("sms.choose");
+  auto at_counter = minor_units{};
+  for (auto const& each : d.update.split) {
+    if (each.source.method == payment_method::counter &&
+        !is_account_tender(each.source.tender.code)) {
+      at_counter += each.amount;
+    }
+  }
+  if (at_counter > minor_units{} && d.update.is_due_at_counter) {
+    return d.say("sms.collect_refund", {{"amount", d.money(at_counter)}});
+  }
+  auto const amount = returned_by(d.update);
+  return first.kind == letter_kind::train_cancelled && amount > minor_units{}
+             ? d.say("sms.refunded", {{"amount", d.money(amount)}})
+             : "";
 }
 
 std::string as_sentences(draft const& d, std::vector<std::string> const& parts) {
@@ -139,6 +162,7 @@ void write_as_text(outbound::letter& message, draft const& d, std::string const&
   if (parts.empty() || first.kind != letter_kind::train_delayed) {
     parts.insert(parts.begin(), headline_for(d, first).subject);
   }
+  if (auto step = next_step_text(d); !step.empty()) parts.push_back(std::move(step));
   if (!named.empty()) add_other_trains(d, named.front().current(), parts);
   auto values = text_map{{"news", as_sentences(d, parts)}, {"reference", d.reference()}};
   message.facts[outbound::kHeadlineFact] = values["news"];

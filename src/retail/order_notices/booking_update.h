@@ -31,6 +31,7 @@ struct booking_update {
   std::optional<booking_view> pass_booking{};  // if the message goes to the buyer of its pass
   std::vector<voucher_id> new_vouchers{};      // those of `split` that replace void ones
   minor_units reversed{};  // of the payments that `split` goes to, by disputes and external refunds
+  bool is_disputed = false;  // some of that may yet come back to us
 
   outbound::letter_kind kind() const { return news.front().kind; }
   order_view const& first_order() const { return booking.orders.front(); }

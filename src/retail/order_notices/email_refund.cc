@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <optional>
 #include <string>
 
 #include "retail/order_notices/email_draft.h"
@@ -32,6 +33,16 @@ std::string refund_source_label(draft const& d, funding_source const& source) {
   return source.tender.name.empty() ? d.say("shop.order.refundTo.card") : source.tender.name;
 }
 
+// Nothing if it is not known yet, or an earlier refund may have used the reversal up.
+std::optional<minor_units> rest_after_reversal(booking_update const& update, minor_units amount) {
+  auto all_refunds = minor_units{};
+  for (auto const& each : update.booking.orders) {
+    all_refunds += each.returned;
+  }
+  if (update.is_disputed || all_refunds != amount || update.split.size() != 1) return std::nullopt;
+  return std::max(amount - update.reversed, minor_units{});
+}
+
 }  // namespace
 
 std::string agency_refund_route(draft const& d) {
@@ -48,6 +59,9 @@ void add_refund_news(draft& d) {
     d.add(d.say("email.news.refund", {{"amount", d.money(amount)}, {"how", how}}));
     if (d.update.reversed > minor_units{}) {
       d.add(d.say("shop.order.reversed", {{"amount", d.money(d.update.reversed)}}));
+      if (auto const rest = rest_after_reversal(d.update, amount)) {
+        d.add(d.say("email.news.refund_rest", {{"amount", d.money(*rest)}}));
+      }
     }
   };
   auto const& split = d.update.split;

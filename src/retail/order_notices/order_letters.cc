@@ -219,7 +219,8 @@ row_of_news order_letters::impl::news_of(std::uint64_t seq,
     auto news = news_in(each);
     if (!with.box.sends_email() && !with.box.sms_provider()) {
       std::erase_if(news, [](order_news const& one) {
-        return !is_pushed(one.kind) && !outbound::is_disruption(one.kind);
+        return !is_pushed(one.kind) && !outbound::is_disruption(one.kind) &&
+               one.kind != letter_kind::order_refunded;
       });
     }
     if (!news.empty()) {
@@ -297,6 +298,8 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
                             [](auto const& to) { return is_provider(to.source.method); })) {
       for (auto const& each : booking.orders) {
         update.reversed += with.orders.withdrawn_from(each.order);
+        update.is_disputed = update.is_disputed || (update.reversed > minor_units{} &&
+                                                    with.orders.has_open_dispute(each.order));
       }
     }
     try {

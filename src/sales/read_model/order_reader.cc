@@ -283,7 +283,7 @@ bool order_reader::is_test(order_record const& latest) {
     if (std::ranges::any_of(order->money_lines, is_sandbox_payment)) {
       return true;
     }
-    if (order->credit > minor_units{} && !order->replaces.empty()) {
+    if ((order->credit > minor_units{} || order->money_lines.empty()) && !order->replaces.empty()) {
       for (auto const& part : stored_exchange(order->replaces).parts()) {
         add_to(sources, part);
       }
@@ -309,6 +309,12 @@ minor_units order_reader::withdrawn_from(order_id order) {
     sum += minor_units{rows.integer(0)};
   }
   return sum;
+}
+
+bool order_reader::has_open_dispute(order_id order) {
+  auto const key = key_of(order);
+  auto row = db_.prepare("SELECT 1 FROM reversals WHERE order_id = ? AND state = ?");
+  return fill(row, key, reversal_state::open).step();
 }
 
 std::vector<stored_reversal> order_reader::reversals(std::int64_t before, std::size_t limit) {

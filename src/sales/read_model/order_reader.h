@@ -37,6 +37,7 @@ class order_reader {
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
   std::optional<order_id> order_of_payment(payment_id);
   minor_units withdrawn_from(order_id);
+  bool has_open_dispute(order_id);
   std::vector<std::uint16_t> sent_payouts(payment_id);
   std::optional<archive_entry> find_archived(payment_id);
   std::optional<archive_entry> find_archived(std::string_view reference);

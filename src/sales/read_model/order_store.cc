@@ -130,6 +130,10 @@ minor_units order_store::withdrawn_from(order_id order) {
   return impl_->readers.with([&](order_reader& r) { return r.withdrawn_from(order); });
 }
 
+bool order_store::has_open_dispute(order_id order) {
+  return impl_->readers.with([&](order_reader& r) { return r.has_open_dispute(order); });
+}
+
 std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::size_t limit) {
   return impl_->readers.with([&](order_reader& r) { return r.reversals(before, limit); });
 }

@@ -118,6 +118,7 @@ class order_store {
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
   // What reversals have taken of the order's payments, open disputes included. Scans all reversals.
   minor_units withdrawn_from(order_id);
+  bool has_open_dispute(order_id);
   // A payment as it was last archived, by its id or by the provider's id of a reversible one. It
   // may be back in the engine, or past its time.
   std::optional<archive_entry> find_archived(payment_id);

@@ -53,7 +53,11 @@ std::optional<recipient> notify_module::mail_recipient(account_id account,
 
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {
   auto out = post.channels().recipients(account, kind);
-  if (auto to = mail_recipient(account, kind)) out.push_back(*std::move(to));
+  auto const person = reach_of(account, outbound::subject_of(kind));
+  if (person.gets_messages()) out.push_back(recipient_of(person));
+  if (!person.also_texted.empty()) {
+    out.push_back({.address = person.also_texted, .speaks = person.speaks, .is_unverified = true});
+  }
   return out;
 }
 

@@ -769,6 +769,7 @@ TEST_F(letters_about_orders, promise_no_amount_in_the_subject_of_a_refund_after_
   auto const told = told_of({refund});
   ASSERT_EQ(told.size(), 1U);
   EXPECT_TRUE(email_says(told[0], "is not paid twice"));
+  EXPECT_TRUE(email_says(told[0], "So we now send you"));
   EXPECT_FALSE(email_says(told[0], "Your refund of"));
 }
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import type { Receipt } from '@/api/types'
@@ -17,6 +17,8 @@ const store = useSettingsStore()
 
 // From the link of a letter; what stands behind '#' is sent to nobody.
 const token = ref(route.hash.slice(1))
+// The link may open in a tab that shows this page already.
+watch(() => route.hash, (hash) => (token.value = hash.slice(1) || token.value))
 const account = ref('')
 const receipt = shallowRef<Receipt>()
 const code = ref('')

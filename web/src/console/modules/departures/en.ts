@@ -200,7 +200,7 @@ export default {
     heading: '{count} booking gets no email or text. Tell its passengers yourself: | {count} bookings get no email or text. Tell their passengers yourself:',
     passengers: '{count} passenger | {count} passengers',
     noPhone: 'no phone number',
-    reasons: { no_email: 'no email address', no_mail_server: 'email is not set up', no_sms: 'SMS is not set up for this number', bounced: 'emails bounce', too_long: 'too long for a text', undelivered: 'the message has not been delivered' },
+    reasons: { no_email: 'no email address', no_mail_server: 'email is not set up', no_sms: 'SMS is not set up for this number', bounced: 'emails bounce', too_long: 'too long for a text', undelivered: 'no message has reached them' },
     truncated: 'Not all bookings that cannot be reached are listed.',
   },
   calls: {

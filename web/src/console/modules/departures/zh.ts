@@ -183,7 +183,7 @@ export default {
     heading: '以下 {count} 个订单收不到邮件或短信，请自行通知乘客：',
     passengers: '{count} 位乘客',
     noPhone: '未留电话',
-    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', bounced: '邮件被退回', too_long: '内容超出短信长度', undelivered: '消息尚未送达' },
+    reasons: { no_email: '未留邮箱', no_mail_server: '尚未设置邮件服务', no_sms: '短信服务未设置或不支持该号码', bounced: '邮件被退回', too_long: '内容超出短信长度', undelivered: '未收到任何消息' },
     truncated: '收不到通知的订单未全部列出。',
   },
   calls: {
