@@ -23,7 +23,7 @@ node::node(surroundings const& around, instant clock, crash_point doomed)
   doom_.where = doomed;
   die_here(crash_point::recovery, "died in recovery");
   doom_ = {};
-  writer_.emplace(*recovered_.state, log_->begin_epoch(clock, "sim").at,
+  writer_.emplace(*recovered_.state, log_->begin_epoch(std::max(clock, log_->end().at), "sim").at,
                   writer_options{.batch_records_max = around.batch_records_max});
   if (around_.harm == sabotage::replay_twice) {
     decide_again();

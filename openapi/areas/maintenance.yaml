@@ -95,8 +95,8 @@ operations:
   confirmClock:
     route: POST /api/v1/admin/clock/confirm
     summary: Confirm that the system clock is right
-    description: Ends the status `unconfirmed`, and does nothing in any other. Sales resume, and everything that is due by the system clock expires,
-      including the caller's session. This cannot be undone.
+    description: The server takes the system clock's time, whatever its status. Sales resume, and everything that is due by that time expires
+      or closes, perhaps including the caller's session. This cannot be undone.
     permission: {zh: 确认系统时间, en: Confirm the system clock, roles: [technician]}
     audit: with_response
     askedAgain: same

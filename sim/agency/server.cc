@@ -50,7 +50,7 @@ void server::start() {
   log_ = std::make_unique<journal::memory_log>(disk_);
   // Log time never falls, whatever the wall clock says by now.
   now_ = std::max(log_->end().at, clock_->now());
-  log_->begin_epoch(now_, "simulator");
+  log_->begin_epoch(std::max(now_, log_->end().at), "simulator");
   state_->resume(now_);
 }
 

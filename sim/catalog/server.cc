@@ -33,7 +33,7 @@ server::server(data_folder& data, server_options options, instant clock)
   auto& machine = *recovered_.state;
   machine.use_catalog(options_.load_version(machine.version_in_force(), machine.digest_in_force()));
   options_.stored.reset();
-  writer_.emplace(machine, log_.begin_epoch(clock, "sim").at,
+  writer_.emplace(machine, log_.begin_epoch(std::max(clock, log_.end().at), "sim").at,
                   writer_options{.batch_records_max = options_.batch_records_max});
 }
 

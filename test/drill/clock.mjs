@@ -49,7 +49,19 @@ async function hoursAhead(check, shop) {
   await restart(shop, 8 * hour)
   check('after a night it sells without a confirmation', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'ok')
   await restart(shop, 0)
-  check('if that was a wrong clock, it sells with the right one too, and says that it is behind', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'behind')
+  check('if that was a wrong clock, it sells with the right one too', (await hold(shop)).status === 201 && (await clockOf(shop)).status === 'ok')
+}
+
+async function monthAhead(check, shop) {
+  const [{ ticket_id: ticket }] = (await shop.buy(await signIn(shop, 'owner'))).tickets
+  await restart(shop, 30 * oneDay)
+  const ahead = (await hold(shop)).body
+  await restart(shop, 0)
+  const list = await (await signIn(shop, 'boss')).call('GET', `admin/departures/${shop.departure}/boarding`)
+  check('after a start a month ahead, the tickets board', list.text.includes(ticket), list.text)
+  const held = await hold(shop)
+  check('their departure sells, at the right time', held.status === 201 && Date.parse(held.body.hold_expires_at) < Date.now() + hour, held.text)
+  check('and what was held meanwhile is free', (await statusOf(shop, ahead)) === 'EXPIRED')
 }
 
 async function confirmations(check, shop) {
@@ -74,6 +86,7 @@ export async function drill(check) {
     await shop.open()
     await yearsAhead(check, shop, await shop.owner.ok('POST', 'orders', shop.order()))
     await hoursAhead(check, shop)
+    await monthAhead(check, shop)
     await confirmations(check, shop)
     await shop.server.stop()
     check('both journals verify', shop.server.verify('--all').clean)

@@ -27,6 +27,7 @@
 #include "agency/tasks/top_up_records.h"
 #include "agency/tasks/writer.h"
 #include "platform/base/catching_up_clock.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/journal/journal.h"
 #include "platform/journal/recovery.h"
 
@@ -141,7 +142,9 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
 }
 
 recovered_state task_bureau::impl::begin() {
-  auto const now = journal::epoch_start_time(given.log, given.time.now(), kJournalName);
+  auto const now = overrules_journal(given.time)
+                       ? given.time.now()
+                       : journal::epoch_start_time(given.log, given.time.now(), kJournalName);
   auto out = recover(options.rules, given.log, shelf.folder(), db, books);
   out.state->resume(now);
   given.log.begin_epoch(now, "bureau");

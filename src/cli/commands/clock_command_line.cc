@@ -15,7 +15,7 @@ void add_clock(CLI::App& app, std::function<int()>& run) {
   group.fallthrough();  // --data is understood after "confirm", too
   group.add_option("--data", *data, "data folder")->capture_default_str();
   auto const* const confirm =
-      group.add_subcommand("confirm", "confirm that the system clock is right after a long pause");
+      group.add_subcommand("confirm", "confirm that the system clock is right");
   group.callback([data, confirm, &run] {
     run = [data, line = confirm->parsed() ? "confirm-clock" : "clock"] {
       return print_server_answer(*data, line);

@@ -32,6 +32,12 @@ void guarded_clock::check_against(recorded_times recorded, std::chrono::days gap
                .last_run = std::max(recorded.journal_end, recorded.last_run)};
   gap_max_ = gap_max;
   checked_at_ = stopwatch_.elapsed();
+  is_checked_ = true;
+  auto const sure = recorded_.last_run;
+  auto const known = recorded.evidence.value_or(clock_evidence{sure, sure, {}});
+  sure_ = known.sure - checked_at_;
+  claimed_ = known.claimed - checked_at_;
+  claimed_at_ = checked_at_ - known.claimed_for;
   is_believed_ = false;
   if (judge(system_.now()) == clock_status::ok) {
     believe();
@@ -39,7 +45,8 @@ void guarded_clock::check_against(recorded_times recorded, std::chrono::days gap
 }
 
 clock_status guarded_clock::judge(instant system) const {
-  if (system < recorded_.journal_end - kClockTolerance) {
+  auto const sure = sure_.load() + checked_at_;
+  if (system < std::min(recorded_.journal_end, sure) - kClockTolerance) {
     return clock_status::behind;
   }
   auto const gap = system - recorded_.last_run - (stopwatch_.elapsed() - checked_at_);
@@ -55,9 +62,43 @@ void guarded_clock::believe() const {
 }
 
 void guarded_clock::confirm() {
-  if (status() == clock_status::unconfirmed) {
-    believe();
+  believe();
+  auto const lock = std::lock_guard{mutex_};
+  believed_->follow();
+  claimed_at_ = stopwatch_.elapsed();
+  sure_ = claimed_ = system_.now() - claimed_at_;
+}
+
+clock_evidence guarded_clock::review() {
+  auto const state = status();
+  auto const elapsed = stopwatch_.elapsed();
+  auto const sure = sure_.load() + elapsed;
+  auto const system = system_.now();
+  auto const is_plausible = system >= sure - kClockTolerance && system - now() <= gap_max_;
+  auto const is_in_doubt = now() - sure_time() > kClockTolerance;
+  // As when a time service sets the clock soon after the machine has started.
+  if (state == clock_status::changed && is_in_doubt && is_plausible) believed_->follow();
+
+  auto const offset = now() - elapsed;
+  auto const lock = std::lock_guard{mutex_};
+  auto const is_refuted = offset < claimed_ - kClockTolerance;
+  if (gap_max_.count() == 0) {
+    sure_ = claimed_ = std::max(sure_.load(), offset);
+  } else if (!is_refuted && elapsed - claimed_at_ >= kClockProbation) {
+    sure_ = claimed_;
   }
+  auto const is_settled = claimed_ - sure_.load() <= kClockTolerance;
+  if (is_refuted || elapsed - claimed_at_ >= kClockProbation ||
+      (is_settled && offset - claimed_ > kClockTolerance)) {
+    claimed_ = std::max(sure_.load(), offset);
+    claimed_at_ = elapsed;
+  }
+  return {sure_.load() + elapsed, claimed_ + elapsed, elapsed - claimed_at_};
+}
+
+instant guarded_clock::sure_time() const {
+  if (gap_max_.count() == 0) return now();
+  return std::min(now(), sure_.load() + stopwatch_.elapsed());
 }
 
 instant guarded_clock::now() const {
@@ -97,6 +138,16 @@ clock_status status_of(clock const& time) {
 instant system_time_of(clock const& time) {
   auto const* const guarded = dynamic_cast<guarded_clock const*>(&time);
   return guarded != nullptr ? guarded->system_time() : time.now();
+}
+
+instant sure_time_of(clock const& time) {
+  auto const* const guarded = dynamic_cast<guarded_clock const*>(&time);
+  return guarded != nullptr ? guarded->sure_time() : time.now();
+}
+
+bool overrules_journal(clock const& time) {
+  auto const* const guarded = dynamic_cast<guarded_clock const*>(&time);
+  return guarded != nullptr && guarded->overrules_journal();
 }
 
 instant sign_in_time(clock const& time) {

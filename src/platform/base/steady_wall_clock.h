@@ -37,6 +37,8 @@ class steady_wall_clock final : public clock {
 
   instant now() const override;
   std::uint64_t jumps() const override { return jumps_.load(std::memory_order_relaxed); }
+  // Believes the wall clock's time of this moment.
+  void follow() { trusted_ = look().offset; }
 
  private:
   struct glance {

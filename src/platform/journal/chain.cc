@@ -27,7 +27,8 @@ void chain::accept(row const& r) {
   demand(r.hash == hash_of(r), r, seq, "its hash does not match its content");
   auto const begins = r.kind == row_kind::epoch_begin;
   demand(begins ? r.epoch > last_.epoch : r.epoch == last_.epoch, r, seq, "its epoch is wrong");
-  demand(r.at >= last_.at || last_.seq == 0, r, seq, "its time lies before the row before it");
+  demand(r.at >= last_.at || begins || last_.seq == 0, r, seq,
+         "its time lies before the row before it");
   demand(r.durable_seq < r.seq && r.durable_seq >= durable_seq_, r, seq,
          "its durable_seq is wrong");
   demand(count_fits(r), r, seq, "its count of records is wrong");
@@ -70,7 +71,7 @@ row next_epoch(std::uint32_t book,
                .epoch = end.epoch + 1,
                .kind = row_kind::epoch_begin,
                .records = 0,
-               .at = end.seq == 0 ? at : std::max(at, end.at),
+               .at = at,
                .durable_seq = durable_seq,
                .prev = end.hash};
   r.hash = hash_of(r, payload);

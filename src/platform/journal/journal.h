@@ -32,7 +32,7 @@ struct row {
   std::uint64_t epoch = 0;
   row_kind kind = row_kind::data;
   std::uint32_t records = 0;
-  instant at{};                   // log time, never falling; seq orders rows of one millisecond
+  instant at{};                   // log time, which falls only at the beginning of an epoch
   std::uint64_t durable_seq = 0;  // highest seq known durable when this was written
   digest256 prev{};
   digest256 hash{};  // over prev, header and payload
@@ -87,7 +87,7 @@ class log {
   virtual position end() const = 0;
 
   // Starts a new epoch, greater than all before; durable when it returns. Must precede the first
-  // append. A time before the end's is moved up to it. Throws append_failed or storage_full.
+  // append. A time before the end's corrects a wrong clock. Throws append_failed or storage_full.
   virtual position begin_epoch(instant at, std::string const& writer) = 0;
 
   // Appends one batch of at least one record; durable when it returns. Fills in seq, epoch, prev

@@ -284,6 +284,18 @@ result<seat_map_view> engine::seat_map(departure_id departure,
                        .waiting = static_cast<std::uint32_t>(waiting)};
 }
 
+void engine::delay_final_timers(milliseconds by) {
+  state_->final_delay = by;
+}
+
+seconds engine::hold_time() const {
+  return state_->rules().limits.hold_time;
+}
+
+bool engine::has_expired_holds(instant now) const {
+  return state_->book.next_expiry().value_or(instant::max()) <= now;
+}
+
 std::optional<engine::due_timer> engine::next_due(instant now) const {
   auto next = std::optional<due_timer>{};
   auto const consider = [&](std::optional<instant> at, auto body) {
@@ -311,11 +323,13 @@ std::optional<engine::due_timer> engine::next_due(instant now) const {
   }
   consider(state_->book.next_expiry(), expire_holds{});
   if (state_->keys.size() > 0) {
-    consider(
-        state_->keys.oldest(0).at() + rules.limits.key_lifetime + forgetting_slack(rules.limits),
-        forget_keys{});
+    consider(state_->keys.oldest(0).at() + rules.limits.key_lifetime +
+                 forgetting_slack(rules.limits) + state_->final_delay,
+             forget_keys{});
   }
-  consider(state_->book.next_closing(), close_departures{});
+  if (auto const closing = state_->book.next_closing(); closing && *closing != instant::max()) {
+    consider(*closing + state_->final_delay, close_departures{});
+  }
   consider(state_->book.next_leaving(), settle_orders{});
   consider(state_->book.payments().next_leaving(), forget_payments{});
   consider(state_->book.halls().next_end(), end_halls{});

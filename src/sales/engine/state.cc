@@ -104,7 +104,9 @@ result<outcome> engine::state::decide_body(command_body const& body, instant now
   return std::visit(
       [&]<typename Body>(Body const& asked) -> result<outcome> {
         if constexpr (std::is_same_v<Body, forget_keys>) {
-          return decide_forget(now);
+          return decide_forget(now - final_delay);
+        } else if constexpr (std::is_same_v<Body, close_departures>) {
+          return chepiao::decide(book, sale(), asked, now - final_delay);
         } else if constexpr (std::is_same_v<Body, follow_catalog>) {
           return decide_follow(now);
         } else if constexpr (std::is_same_v<Body, activate_catalog>) {
@@ -144,7 +146,9 @@ result<outcome> engine::state::decide_forget(instant now) const {
     return outcome{};
   }
   auto const last = std::min(keys.size(), kForgottenPerRecordMax) - 1;
-  return outcome{.events = {keys_forgotten{std::min(up_to, keys.oldest(last).at())}}, .answer = {}};
+  // After a correction of the clock, a later key can have an earlier time.
+  auto const newest = std::max(keys.oldest(0).at(), keys.oldest(last).at());
+  return outcome{.events = {keys_forgotten{std::min(up_to, newest)}}, .answer = {}};
 }
 
 outcome engine::state::decide_follow(instant now) const {
@@ -275,7 +279,7 @@ void engine::state::note_followed(departure_id id) {
 
 void engine::state::await_end_of_day() {
   auto const since = book.unclosed_since();
-  if (since.has_value() != day_ends.has_value()) {
+  if (std::exchange(open_day_since, since) != since || since.has_value() != day_ends.has_value()) {
     day_ends = since ? std::optional{end_of_day(rules().schedule, *since)} : std::nullopt;
   }
 }

@@ -34,9 +34,11 @@ struct engine::state {
   struct book book{};
   key_book keys{};
   test_money test_policy = test_money::mixed;  // an input, like the rules
+  milliseconds final_delay{};                  // see engine::delay_final_timers
   // These follow from the rest.
   release_watch releases{};
   std::optional<instant> day_ends{};          // of the first day that is not closed
+  std::optional<instant> open_day_since{};    // from which `day_ends` was worked out
   mutable std::optional<following> agenda{};  // made again at first use after a restart
   std::set<departure_id> unpublished{};       // open, with another layout than the timetable's
   // Rising. All other open departures agree with the timetable in force; none: that is not known.

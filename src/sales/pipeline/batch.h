@@ -21,6 +21,7 @@ struct batch {
   std::uint64_t records_so_far = 0;  // decided since the start, this batch included
   std::vector<waiting> answers;
   std::optional<deferred_bytes> state;  // the engine's, after this batch: becomes a snapshot
+  bool precedes_correction = false;     // later records have an earlier time
 
   bool empty() const { return records.empty() && answers.empty() && !state; }
 };

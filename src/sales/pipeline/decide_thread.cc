@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/guarded_clock.h"
 #include "sales/pipeline/impl.h"
 
 // The deciding thread of the pipeline.
@@ -10,6 +11,8 @@ namespace {
 
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepMax = std::chrono::milliseconds{500};
+// A clock that is behind by less soon catches up.
+constexpr auto kCorrectionMin = std::chrono::minutes{1};
 constexpr auto kSleepWithoutRoom = std::chrono::milliseconds{50};
 // While a flush is under way nothing that is decided can leave before its end. Looking at the queue
 // some times during a flush then costs less than being woken for every request.
@@ -22,8 +25,9 @@ constexpr auto kNapMax = std::chrono::microseconds{1000};
 void pipeline::impl::decide_loop() {
   do {
     decider.durable_up_to(durable_records.load(std::memory_order_acquire));
-    decider.advance_to(given.time.now());
-    if (!no_room && !dead) {
+    is_suspended = suspension().has_value();
+    follow_clock();
+    if (!no_room && !dead && (!is_suspended || decider.is_activating())) {
       decider.run_due_timers();
       take_snapshot_when_due();
     } else if (dead) {
@@ -32,6 +36,17 @@ void pipeline::impl::decide_loop() {
     decide_in_hand();
     publish_counts();
   } while (rest());
+}
+
+void pipeline::impl::follow_clock() {
+  auto const now = given.time.now();
+  if (decider.now() - now > kCorrectionMin && !no_room && !dead && !is_suspended &&
+      !decider.full() && !decider.is_activating() && overrules_journal(given.time)) {
+    decider.go_back_to(now);
+    last_snapshot = now;
+  }
+  decider.advance_to(now);
+  state.delay_final_timers(std::max(decider.now() - sure_time_of(given.time), milliseconds{0}));
 }
 
 void pipeline::impl::decide_in_hand() {
@@ -136,7 +151,7 @@ std::chrono::microseconds pipeline::impl::nap() const {
 
 std::chrono::steady_clock::time_point pipeline::impl::wake_at() const {
   auto const now = std::chrono::steady_clock::now();
-  if (no_room || dead) {
+  if (no_room || dead || is_suspended) {
     return now + kSleepWithoutRoom;
   }
   if (decider.full()) {

@@ -83,6 +83,9 @@ bool pipeline::impl::make_durable(batch& b) {
   auto const count = static_cast<std::uint32_t>(b.records.size());
   auto const begin = std::chrono::steady_clock::now();
   auto const append = [&] {
+    if (auto const first = b.records.front().at; first < given.log.end().at) {
+      begin_epoch(first);
+    }
     durable_seq.store(given.log.append(b.at, count, payload).seq, std::memory_order_relaxed);
   };
   if (!journal::write_durably(
@@ -100,6 +103,15 @@ bool pipeline::impl::make_durable(batch& b) {
   last_flush_us.store(static_cast<std::uint32_t>(std::min<std::int64_t>(took.count(), 1'000'000)),
                       std::memory_order_relaxed);
   return true;
+}
+
+// Only an epoch's first row may have an earlier time than the row before it.
+void pipeline::impl::begin_epoch(instant at) {
+  auto const seq = given.log.begin_epoch(at, kWriterName).seq;
+  durable_seq.store(seq, std::memory_order_relaxed);
+  for (auto const& one : listeners) {
+    one.listener->on_durable(seq, std::make_shared<std::vector<record> const>());
+  }
 }
 
 // False: the pipeline stops, the batch was not written.

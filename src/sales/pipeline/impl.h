@@ -23,6 +23,8 @@
 
 namespace chepiao {
 
+inline constexpr auto kWriterName = "chepiao";
+
 // The deciding thread owns engine and writer, the flushing thread the log. Between them stand the
 // queue of requests and one slot for a sealed batch, both under one mutex. The deciding thread
 // fills the slot when the flushing thread is idle; when it goes to sleep it leaves its open batch
@@ -48,6 +50,7 @@ struct pipeline::impl {
 
   // The deciding thread.
   void decide_loop();
+  void follow_clock();
   void decide_in_hand();
   void take_snapshot_when_due();
   void publish_counts();
@@ -72,6 +75,7 @@ struct pipeline::impl {
   void run_between_batches(std::move_only_function<void()>);
   void flush(batch&&);
   bool make_durable(batch&);
+  void begin_epoch(instant);
   bool wait_for_room(batch&, refusal_id why);
   void room_again();
   void tell(batch&);
@@ -93,6 +97,7 @@ struct pipeline::impl {
   };
   std::vector<listening> listeners;
   std::function<void(std::string const&)> on_fatal;
+  std::function<std::optional<refusal_id>()> suspension = [] { return std::nullopt; };
 
   mutable std::mutex mutex;
   std::condition_variable decider_bell;
@@ -114,7 +119,6 @@ struct pipeline::impl {
   std::atomic<bool> stopping = false;
   std::atomic<bool> dead = false;
   std::atomic<test_money> test_policy = test_money::mixed;
-  std::atomic<bool> is_suspended = false;
   std::atomic<bool> no_room = false;  // the disk is full, or the journal is locked
   std::atomic<refusal_id> no_room_refusal = refusal_code::storage_full;
   std::atomic<std::uint64_t> durable_records = 0;
@@ -139,6 +143,7 @@ struct pipeline::impl {
   std::chrono::steady_clock::time_point taken_at;
   std::vector<order_id> stuck_seen;
   bool reads_refused = false;
+  bool is_suspended = false;
   std::uint64_t bytes_at_snapshot = 0;
   instant last_snapshot{};
 

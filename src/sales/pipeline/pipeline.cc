@@ -20,7 +20,6 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kWriterName = "chepiao";
 constexpr auto kJournalName = "the journal";
 // While fewer wait, nobody passes anybody: nothing would be gained.
 constexpr auto kFirstComeFirstServed = std::size_t{256};
@@ -45,6 +44,13 @@ recovered_state recover_from(pipeline::parts& given, sale_limits const& limits) 
   return out;
 }
 
+// A time that the clock overrules is kept for now. The deciding thread goes back from it.
+instant first_time(pipeline::parts const& given) {
+  auto const now = given.time.now();
+  return overrules_journal(given.time) ? std::max(now, given.log.end().at)
+                                       : journal::epoch_start_time(given.log, now, kJournalName);
+}
+
 template <typename Command>
 read_request make_quote_read(Command body, pipeline::on_quote done) {
   auto const policy = read_policy::of_order(body.order);
@@ -61,10 +67,7 @@ pipeline::impl::impl(parts p, pipeline_options o)
       recovered{recover_from(given, o.limits)},
       state{*recovered.state},
       decider{state,
-              given.log
-                  .begin_epoch(journal::epoch_start_time(given.log, given.time.now(), kJournalName),
-                               kWriterName)
-                  .at,
+              given.log.begin_epoch(first_time(given), kWriterName).at,
               {.batch_records_max = o.batch_records_max, .batch_bytes_max = o.batch_bytes_max}},
       snapshots{snapshot_folder{given.files, given.snapshot_folder}, o.snapshots_kept},
       on_fatal{[](std::string const& why) { journal::exit_after_failed_write(kJournalName, why); }},
@@ -133,11 +136,13 @@ void pipeline::impl::stop() {
 void pipeline::impl::enqueue(request&& r) {
   auto refused = std::optional<refusal_id>{};
   auto wake = false;
-  if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
+  auto const is_read = std::holds_alternative<read_request>(r);
+  if (no_room.load(std::memory_order_relaxed) && !is_read) {
     refused = no_room_refusal.load();
-  } else if ((is_suspended && !std::holds_alternative<read_request>(r)) ||
-             (std::holds_alternative<command_request>(r) &&
-              status_of(given.time) == clock_status::unconfirmed)) {
+  } else if (auto const why = is_read ? std::nullopt : suspension()) {
+    refused = why;
+  } else if (std::holds_alternative<command_request>(r) &&
+             status_of(given.time) == clock_status::unconfirmed) {
     // An unconfirmed time may be months too early. Every channel takes this code for "try again".
     refused = refusal_code::stopping;
   } else {
@@ -195,7 +200,8 @@ pipeline_figures pipeline::impl::figures() const {
           .departures_open = departures,
           .orders_in_memory = orders,
           .keys_in_memory = keys,
-          .storage_full = no_room && no_room_refusal.load() == refusal_code::storage_full};
+          .storage_full = (no_room && no_room_refusal.load() == refusal_code::storage_full) ||
+                          suspension() == refusal_code::storage_full};
 }
 
 pipeline::pipeline(parts p, pipeline_options options)
@@ -396,8 +402,8 @@ void pipeline::find_test_sales(std::size_t max, on_test_sales done) {
   impl_->read({urgency::money}, std::move(done),
               [=](engine const& e, instant) { return e.find_test_sales(max); });
 }
-void pipeline::suspend(bool is_suspended) {
-  impl_->is_suspended = is_suspended;
+void pipeline::suspend_while(std::function<std::optional<refusal_id>()> why) {
+  impl_->suspension = std::move(why);
 }
 pipeline_figures pipeline::figures() const {
   return impl_->figures();

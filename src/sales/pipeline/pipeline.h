@@ -119,8 +119,8 @@ class pipeline {
 
   // Recovers (newest good snapshot, then the journal's tail) and begins an epoch, durably. Throws
   // journal::corrupt_journal, journal::storage_full, journal::append_failed, std::system_error, and
-  // std::runtime_error when the clock is many weeks behind the journal's end: log time never
-  // falls back, so all that has a deadline would be decided at a time that is not.
+  // std::runtime_error when the clock is many weeks behind the journal's end and does not
+  // overrule it: all that has a deadline would be decided at a time that is not.
   pipeline(parts, pipeline_options);
   ~pipeline();  // stop()
 
@@ -240,8 +240,9 @@ class pipeline {
   using on_test_sales = std::move_only_function<void(result<test_sales>)>;
   void find_test_sales(std::size_t max, on_test_sales);
 
-  // While it is suspended, all but reads are refused as `stopping`. Any thread.
-  void suspend(bool);
+  // Before start(). While `why` gives a code, all but reads are refused with it, and timers wait.
+  // It is called often, on any thread.
+  void suspend_while(std::function<std::optional<refusal_id>()> why);
 
   // Any thread.
   availability const& seats() const;

@@ -42,6 +42,16 @@ void writer::advance_to(instant clock) {
   now_ = std::max(now_, clock);
 }
 
+void writer::go_back_to(instant clock) {
+  serve_waiting();
+  now_ += engine_.hold_time();
+  while (engine_.has_expired_holds(now_)) {
+    run(expire_holds{});
+  }
+  now_ = clock;
+  open_.precedes_correction = !open_.records.empty();
+}
+
 std::optional<instant> writer::next_due() const {
   auto const due = engine_.next_due();
   return due ? std::optional{due->at} : std::nullopt;
@@ -209,7 +219,8 @@ void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck
 }
 
 bool writer::full() const {
-  return open_.state || open_.records.size() >= options_.batch_records_max ||
+  return open_.state || open_.precedes_correction ||
+         open_.records.size() >= options_.batch_records_max ||
          open_.answers.size() >= options_.batch_records_max ||
          open_.bytes >= options_.batch_bytes_max;
 }

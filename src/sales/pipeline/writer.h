@@ -21,12 +21,14 @@ struct writer_options {
 // disk; answers do not: those that rest on something not yet durable go into the open batch.
 class writer {
  public:
-  // The log time of the journal's end: time never falls back behind it. The engine outlives the
+  // The log time of the journal's end: only go_back_to() goes behind it. The engine outlives the
   // writer.
   writer(engine&, instant end_of_log, writer_options);
 
   // The time of what is decided from here on: the clock's, unless that fell back.
   void advance_to(instant clock);
+  // Corrects a time that was ahead. Holds end first, or they would last until it comes again.
+  void go_back_to(instant clock);
   instant now() const { return now_; }
 
   // Decides what the engine says is due by now.

@@ -111,7 +111,7 @@ order_fold::order_fold(sql::connection& db)
       insert_notice_{
           db.prepare("INSERT INTO notices (account, at, kind, order_id, other, amount, currency,"
                      " delay_s, fee_free, tickets) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
-      insert_closed_day_{db.prepare("INSERT INTO closed_days VALUES (?, ?)")},
+      insert_closed_day_{db.prepare("INSERT OR REPLACE INTO closed_days VALUES (?, ?)")},
       insert_recall_{db.prepare("INSERT INTO recalls VALUES (?, ?, ?)")},
       set_applied_{db.prepare("UPDATE applied SET seq = ?")},
       get_applied_{db.prepare("SELECT seq FROM applied")} {}

@@ -45,6 +45,7 @@ class auditor {
   void read(journal::row const&);
   void stop_at(std::uint64_t seq, char const* code, std::string const& why);
   void sweep_if_due(instant now);
+  void correct_time(instant);
   void fold(record const&);
   // Returns the events that are left.
   std::span<event const> fold_after_recall(order_recalled const&,
@@ -214,6 +215,7 @@ void auditor::read(journal::row const& r) {
   position_ = journal::position_of(r);
   if (r.kind == journal::row_kind::epoch_begin) {
     ++report_.epochs;
+    if (r.at < last_) correct_time(r.at);
   }
   if (r.kind != journal::row_kind::data) {
     return;
@@ -226,6 +228,14 @@ void auditor::read(journal::row const& r) {
     fold(records[i]);
   }
   found_.demand(last_ == r.at, "row_time_differs", "from that of its last record");
+}
+
+// A day that a wrong clock has closed is closed again, with what was sold after the correction.
+void auditor::correct_time(instant at) {
+  last_ = at;
+  swept_at_ = std::min(swept_at_, at);
+  keys_.correct_time(at);
+  money_.reopen_days();
 }
 
 void auditor::fold(record const& r) {

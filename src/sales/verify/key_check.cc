@@ -32,6 +32,10 @@ std::uint64_t key_check::use(command_identity const& identity, instant at, findi
   return number;
 }
 
+void key_check::correct_time(instant at) {
+  if (at <= forgotten_up_to_) forgotten_up_to_ = instant::min();
+}
+
 void key_check::forget(keys_forgotten const& e, instant at, findings& out) {
   out.demand(e.up_to < at, "forgets_the_future", to_rfc3339_utc(e.up_to));
   out.demand(e.up_to >= forgotten_up_to_, "forgets_backwards", to_rfc3339_utc(e.up_to));

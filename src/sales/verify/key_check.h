@@ -15,6 +15,7 @@ class key_check {
  public:
   // Returns the key's number, counted from 1; 0 if it is in use.
   std::uint64_t use(command_identity const&, instant at, findings&);
+  void correct_time(instant);
   void forget(keys_forgotten const&, instant at, findings&);
   std::size_t size() const { return in_order_.size(); }
   bool is_remembered(std::uint64_t number) const { return number >= first_number_; }
@@ -31,7 +32,7 @@ class key_check {
   };
   std::deque<used> in_order_;
   std::uint64_t first_number_ = 1;  // of the front
-  row_index numbers_;  // of the low 32 bits of each number
+  row_index numbers_;               // of the low 32 bits of each number
   instant forgotten_up_to_{instant::min()};
 };
 

@@ -36,6 +36,7 @@ class money_check {
   void routed(refund_route const&, bool is_recalled, voucher_check const&, findings&);
   // The books add up, and nobody is owed less than nothing.
   void closed(day_closed const&, findings&);
+  void reopen_days() { last_closed_.reset(); }
   void record_ends(findings&);
   void sweep(instant now);  // drops forgotten payments
 

@@ -257,10 +257,10 @@ std::string_view clock_advice(clock_status status) {
       return "nothing is sold; correct the system clock, or run `chepiao clock confirm` if it is "
              "right";
     case clock_status::behind:
-      return "orders are decided at the journal's later time; correct the system clock if it is "
-             "wrong";
+      return "orders are decided at the journal's later time; correct the system clock, or run "
+             "`chepiao clock confirm` if it is right";
     case clock_status::changed:
-      return "correct the system clock, or restart the server if it is right";
+      return "correct the system clock, or run `chepiao clock confirm` if it is right";
   }
   std::unreachable();
 }

@@ -20,10 +20,19 @@ struct start {
   explicit start(milliseconds gap, days gap_max = days{45}, milliseconds idle = 0ms) {
     system.advance(gap);
     time.check_against({.journal_end = end, .last_run = end + idle}, gap_max);
+    time.review();
+  }
+  // The next start, after a server that has written to its journal until its end.
+  start(start& earlier, instant system_time) {
+    system.set(system_time);
+    time.check_against({.journal_end = earlier.time.now(), .evidence = earlier.time.review()},
+                       days{45});
+    time.review();
   }
   void pass(milliseconds by) {
     system.advance(by);
     steady.passed += by;
+    time.review();
   }
 
   test::manual_clock system;
@@ -73,7 +82,7 @@ TEST(guarded_clock, believes_any_gap_without_a_limit) {
 
 TEST(guarded_clock, is_behind_until_it_reaches_the_journal) {
   auto s = start{-8h};
-  s.time.confirm();
+  EXPECT_FALSE(overrules_journal(s.time));
   EXPECT_EQ(s.time.status(), clock_status::behind);
   EXPECT_EQ(s.time.now(), s.end - 8h);
   s.pass(8h);
@@ -83,11 +92,59 @@ TEST(guarded_clock, is_behind_until_it_reaches_the_journal) {
 TEST(guarded_clock, does_not_follow_a_change_once_it_has_believed_the_system_clock) {
   auto s = start{1h};
   s.system.advance(days{4000});
+  s.time.review();
   EXPECT_EQ(s.time.now(), s.end + 1h);
-  s.time.confirm();
   EXPECT_EQ(s.time.status(), clock_status::changed);
   EXPECT_EQ(sign_in_time(s.time), s.end + 1h);
   s.system.set(s.end + 1h);
+  EXPECT_EQ(s.time.status(), clock_status::ok);
+}
+
+TEST(guarded_clock, takes_a_confirmed_time_as_sure_in_any_status) {
+  auto s = start{-8h};
+  s.time.confirm();
+  EXPECT_TRUE(overrules_journal(s.time));
+  s.system.advance(days{100});
+  EXPECT_EQ(s.time.status(), clock_status::changed);
+  s.time.confirm();
+  EXPECT_EQ(s.time.status(), clock_status::ok);
+  EXPECT_EQ(s.time.sure_time(), s.system.now());
+}
+
+TEST(guarded_clock, is_sure_of_a_gap_after_a_day_of_running) {
+  auto s = start{days{30}};
+  s.pass(23h);
+  EXPECT_EQ(s.time.sure_time(), s.end + 23h);
+  s.pass(1h);
+  EXPECT_EQ(s.time.sure_time(), s.time.now());
+}
+
+TEST(guarded_clock, becomes_sure_on_a_server_that_is_off_every_night) {
+  auto first = start{14h};
+  first.pass(10h);
+  auto second = start{first, first.system.now() + 14h};
+  second.pass(10h);
+  auto third = start{second, second.system.now() + 14h};
+  EXPECT_EQ(third.time.sure_time(), first.end + 20h);
+  third.pass(4h);
+  EXPECT_EQ(third.time.sure_time(), first.end + 14h + 24h);
+}
+
+TEST(guarded_clock, overrules_a_journal_that_a_wrong_start_has_dated_ahead) {
+  auto wrong = start{days{30}};
+  wrong.pass(2h);
+  auto right = start{wrong, wrong.end + 3h};
+  EXPECT_EQ(right.time.status(), clock_status::ok);
+  EXPECT_TRUE(overrules_journal(right.time));
+  right.pass(24h);
+  EXPECT_EQ(right.time.sure_time(), wrong.end + 27h);
+}
+
+TEST(guarded_clock, follows_the_correction_of_a_wrong_start) {
+  auto s = start{days{30}};
+  s.system.set(s.end + 5min);
+  s.pass(1s);
+  EXPECT_EQ(s.time.now(), s.system.now());
   EXPECT_EQ(s.time.status(), clock_status::ok);
 }
 

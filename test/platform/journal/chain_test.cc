@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/journal/last_row_by.h"
 #include "platform/journal/memory_log.h"
 #include "platform/text/hex.h"
 #include "samples.h"
@@ -120,11 +121,17 @@ TEST(memory_log, fences_the_older_writer) {
   EXPECT_EQ(refused_at(rows_of(fresh)), 0U);
 }
 
-TEST(memory_log, moves_a_new_epoch_up_to_the_end) {
-  auto const disk = std::make_shared<memory_disk>();
-  auto log = memory_log{disk};
-  log.begin_epoch(kStart, "a");
-  EXPECT_EQ(memory_log{disk}.begin_epoch(kStart - milliseconds{3'600'000}, "b").at, kStart);
+TEST(chain, lets_a_new_epoch_correct_the_time) {
+  auto log = memory_log{std::make_shared<memory_disk>()};
+  auto const payload = std::vector<std::byte>(1);
+  for (auto const hour : {0, 720, 1}) {
+    log.begin_epoch(kStart + std::chrono::hours{hour}, "a");
+    log.append(kStart + std::chrono::hours{hour} + seconds{10}, 1, payload);
+  }
+  EXPECT_EQ(refused_at(rows_of(log)), 0U);
+  EXPECT_EQ(last_row_by(log, kStart + std::chrono::minutes{30}), 2U);
+  EXPECT_EQ(last_row_by(log, kStart + std::chrono::hours{1}), 5U);
+  EXPECT_EQ(last_row_by(log, kStart + std::chrono::hours{1000}), 6U);
 }
 
 }  // namespace

@@ -107,7 +107,7 @@ void book::apply(balance_changed const& e, instant) {
 void book::note_transfers(instant at) {
   if (transfers_seen_ != ledger_.transfers()) {
     transfers_seen_ = ledger_.transfers();
-    unclosed_since_ = unclosed_since_.value_or(at);
+    unclosed_since_ = std::min(unclosed_since_.value_or(at), at);
   }
 }
 

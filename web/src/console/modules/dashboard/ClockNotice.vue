@@ -27,6 +27,6 @@ async function confirm() {
   <UiNotice v-if="clock.status !== 'ok'" :tone="clock.status === 'unconfirmed' ? 'danger' : 'warn'">
     <p class="font-semibold">{{ text(`${clock.status}.heading`) }}</p>
     <p>{{ text(`${clock.status}.text`) }}</p>
-    <UiButton v-if="clock.status === 'unconfirmed' && access.may('confirmClock')" class="mt-2" @click="confirm">{{ text('confirm') }}</UiButton>
+    <UiButton v-if="access.may('confirmClock')" class="mt-2" @click="confirm">{{ text('confirm') }}</UiButton>
   </UiNotice>
 </template>

@@ -38,15 +38,15 @@ export default {
     },
     behind: {
       heading: 'The system clock is behind the latest sales',
-      text: 'It says {system}. If that is wrong, correct the clock. Until it catches up, the next departures may not be on sale, and unpaid orders do not expire.',
+      text: 'It says {system}. If that is wrong, correct the clock. If it is right, confirm it. Until then, the next departures may not be on sale, and unpaid orders do not expire.',
     },
     changed: {
       heading: 'The system clock was changed',
-      text: 'It says {system}, but the server’s time is {server}. If the system clock is right, restart the server. Otherwise correct the clock.',
+      text: 'It says {system}, but the server’s time is {server}. If the system clock is right, confirm it. Otherwise correct the clock.',
     },
     confirm: 'Confirm the time',
     question: 'Is it {system} now?',
-    consequence: 'Sales resume, earlier departures are closed and expired records are deleted. This cannot be undone. You will have to sign in again.',
+    consequence: 'Sales resume, earlier departures are closed and expired records are deleted. This cannot be undone. You may have to sign in again.',
   },
   health: { heading: 'System health' },
 } satisfies typeof zh
