@@ -33,9 +33,9 @@ chmod +x "$place/chepiao"
 CHEPIAO=$place/chepiao node test/drill/run.mjs newcomer
 echo "$((SECONDS - started)) s from the bare system to a ticket, and once more to look at it"
 
-echo "Removing keeps what was sold, purging does not"
+echo "Removing and purging keep what was sold"
 inside touch /var/lib/chepiao/journal.db
 inside apt-get remove -y chepiao >"$place/log" 2>&1
 [[ -e $bare/var/lib/chepiao/journal.db && -e $bare/etc/chepiao/serve.toml && ! -e $bare/usr/bin/chepiao ]]
 inside apt-get purge -y chepiao >"$place/log" 2>&1
-[[ ! -e $bare/var/lib/chepiao && ! -e $bare/etc/chepiao ]]
+[[ -e $bare/var/lib/chepiao/journal.db && ! -e $bare/etc/chepiao ]]
