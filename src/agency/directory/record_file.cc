@@ -13,6 +13,7 @@
 #include "agency/directory/member_rows.h"
 #include "agency/directory/office_rows.h"
 #include "agency/directory/price_rows.h"
+#include "agency/directory/restore_corrections.h"
 #include "agency/directory/sale_rows.h"
 #include "agency/directory/terminal_rows.h"
 #include "platform/crypto/hash.h"
@@ -81,7 +82,8 @@ sql::connection opened_file(std::filesystem::path const& file, digest256 const& 
                            {9, kPassedOnGrants},
                            {10, kAccountSaleTables},
                            {11, kRefundHandOvers},
-                           {12, kBillingTables}});
+                           {12, kBillingTables},
+                           {13, kRestoreCorrections}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};
@@ -115,7 +117,7 @@ store_definition directory_store() {
                 record_file{folder, directory_key(keys), time, random,
                             std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
           },
-      .additive_migrations = {{6, 12}, {7, 12}, {8, 12}, {9, 12}, {10, 12}, {11, 12}},
+      .additive_migrations = {{6, 13}, {7, 13}, {8, 13}, {9, 13}, {10, 13}, {11, 13}, {12, 13}},
       .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
       .encrypted = {{"offices", "contact", "'offices.contact'", office},
                     {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
@@ -142,8 +144,8 @@ store_definition directory_store() {
                  {"at most one row for each account",
                   {"former_members", "member_contacts", "sales_terms"}},
                  {"accounting records of sales on account",
-                  {"billed_months", "billing_accounts", "billing_payments", "sale_customers",
-                   "sale_postings"}},
+                  {"billed_months", "billing_accounts", "billing_payments", "restore_corrections",
+                   "sale_customers", "sale_postings"}},
                  {"one row for each key or branch", {"api_config_keys", "branches"}},
                  {"the latest 10,000", {"deleted_terminals"}}}};
 }

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/directory/restore_corrections.h"
 #include "agency/service/billing_accounts.h"
 #include "agency/service/cloud.h"
 #include "agency/service/ledger_currency.h"
@@ -75,7 +76,8 @@ sale_posting with_commission(sale_posting next, std::span<sale_posting const> ea
 result<void> post_to_ledger(api::agency_cloud& all,
                             sale_posting const& row,
                             change_funds::reason why,
-                            std::string const& request_id) {
+                            std::string const& request_id,
+                            std::string const& remark) {
   if (row.amount == minor_units{}) return {};
   auto const command = post_sale{
       .change = {.user = row.user,
@@ -83,8 +85,30 @@ result<void> post_to_ledger(api::agency_cloud& all,
                  .amount = fine_units{} - TRY(to_agency_units(all, row.amount, row.money))},
       .commission = TRY(to_agency_units(all, row.commission, row.money))};
   return await_result<void>([&](auto done) {
-    all.tasks.money().post_sale(command, request_id, to_text(reference_of(row.booking)),
-                                std::move(done));
+    all.tasks.money().post_sale(command, request_id, remark, std::move(done));
+  });
+}
+
+result<void> post_to_ledger(api::agency_cloud& all,
+                            sale_posting const& row,
+                            change_funds::reason why,
+                            std::string const& request_id) {
+  return post_to_ledger(all, row, why, request_id, to_text(reference_of(row.booking)));
+}
+
+// One that the user's funds do not cover is tried again.
+result<void> post_correction(api::agency_cloud& all, offices::restore_correction const& row) {
+  auto const as_sale = sale_posting{.user = row.user,
+                                    .order = {},
+                                    .booking = {},
+                                    .amount = row.amount,
+                                    .commission = row.commission,
+                                    .money = ledger_currency(all)};
+  TRY(post_to_ledger(all, as_sale, change_funds::reason::sale,
+                     fmt::format("restore {}", row.number), row.booking));
+  return all.back.file.write([&](sql::connection& db, offices::records&) -> result<void> {
+    offices::mark_correction_posted(db, row.number);
+    return {};
   });
 }
 
@@ -286,6 +310,9 @@ result<void> refund_on_account(api::agency_cloud& all,
 }
 
 void finish_open_charges(api::agency_cloud& all) {
+  for (auto const& each : all.back.file.read(offices::unposted_corrections)) {
+    log_refusal("taking back what a restore has undone", post_correction(all, each));
+  }
   for (auto const customer : all.back.file.read(offices::customers_with_open_postings)) {
     auto const lock = lock_customer(all, customer);
     for (auto const kind : {payer_kind::reseller, payer_kind::billing_account}) {

@@ -63,8 +63,8 @@ std::optional<instant> charged_at(api::agency_cloud&, order_view const&);
 // commission.
 result<void> refund_on_account(api::agency_cloud&, payout_view const&, std::string const& name);
 
-// Ends the charges, and billing accounts' payments, that a crash or a failure has left open. One
-// that cannot be ended is logged.
+// Ends the charges, and billing accounts' payments, that a crash or a failure has left open, and
+// posts a restore's corrections. One that cannot be ended is logged.
 void finish_open_charges(api::agency_cloud&);
 
 }  // namespace chepiao::agency

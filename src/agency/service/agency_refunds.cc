@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/directory/restore_corrections.h"
 #include "agency/service/account_sales.h"
 #include "agency/service/cloud.h"
 #include "agency/service/ledger_currency.h"
@@ -95,7 +96,9 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
     log_foreign_refund(payout.money, ledger);
     return {};
   }
-  auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
+  auto const name = all.back.file.read([&](sql::connection& db) {
+    return offices::ledger_name_of(db, offices::payout_name(payout.payment, payout.number));
+  });
   TRY(is_billing_account(payer) || agency::is_customer_of(all, payer, payout.account)
           ? agency::refund_on_account(all, payout, name)
           : credit_task_fare(all, payout, task, name));

@@ -20,6 +20,7 @@
 #include "sales/verify/audit.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
+#include "server/storage/account_money.h"
 #include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_stamp.h"
@@ -229,6 +230,9 @@ int verify(verify_arguments const& arguments) {
   flaws.catalog = catalog_flaw(folder, report);
   if (has_bytes(folder / "agency" / "journal.db")) {
     flaws.agencies = agencies_flaw(folder / "agency", arguments.reads_all, flaws);
+  }
+  if (!flaws.agencies && report.clean() && flaws.count() == 0) {
+    flaws.agencies = account_money_flaw(folder, base_seq);
   }
   try {
     flaws.logbook = logbook_flaw(folder, arguments.checkpoints,
