@@ -240,6 +240,8 @@ actions:
     zh: "恢复每日任务“[{before.text_zh}|{path.0}]”"
   retryLetter: {en: "{resend/resent} email {path.0}", zh: "重发邮件 {path.0}"}
   endPassengerCall: {en: "{mark/marked} a booking's passengers as told", zh: "将订单的乘客标记为已通知"}
+  takeOver: {en: "{take/took} sales over from another server", zh: "由本服务器接管售票"}
+  take-over: {en: "{take/took} sales over from another server", zh: "由本服务器接管售票"}
   dropLetter: {en: "{discard/discarded} email {path.0}", zh: "放弃邮件 {path.0}"}
   rotate-keys: {en: "{rotate/rotated} the encryption keys", zh: "轮换加密密钥"}
   replay-events: {en: "{replay/replayed} events", zh: "重新投递事件"}

@@ -289,7 +289,7 @@ chepiao_library(server/storage
   EXTERNAL Boost::json SQLite3::SQLite3 spdlog::spdlog)
 chepiao_library(server/offsite
   PUBLIC platform/crypto platform/db platform/http_client platform/journal platform/runtime
-  PRIVATE server/storage
+  PRIVATE sales/event server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/settings
   PUBLIC identity/abuse identity/oidc planning/catalog_drafts planning/realtime server/common

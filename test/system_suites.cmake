@@ -39,7 +39,7 @@ chepiao_suite(drill/kill TIER quick PROGRAMS chepiao SECONDS 15 COMMAND node tes
 foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
-set_tests_properties(drill/agency-deaths drill/kafka drill/migrate drill/offsite-faults PROPERTIES COST 90)
+set_tests_properties(drill/accidents drill/agency-deaths drill/kafka drill/migrate drill/offsite-faults PROPERTIES COST 90)
 set_tests_properties(drill/disk drill/history drill/overload drill/stores drill/watch-jobs PROPERTIES COST 50)
 # These are about a real disk: its flushes, its space and its page cache.
 set_tests_properties(drill/disk drill/kill drill/memory-limits drill/overload drill/record-day PROPERTIES ENVIRONMENT TMPDIR=/tmp)

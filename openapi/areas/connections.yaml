@@ -53,6 +53,19 @@ operations:
       200: {description: All sections., schema: Connections}
     errors: [Unauthenticated, Forbidden, NotFound, Conflict, Unavailable]
 
+  takeOver:
+    route: POST /api/v1/admin/take-over
+    summary: Sell from this server, and make it the off-site copy's writer
+    description: Ends a `standby`, and does nothing otherwise. Make sure first that no other server sells. The copy's later sales stay missing here,
+      and are listed in `unshared_sales` and the restore report.
+    permission: {zh: 由本服务器接管售票, en: Take sales over from another server, roles: []}
+    freshSignIn: true
+    audit: with_summary
+    askedAgain: same
+    responses:
+      200: {description: All sections., schema: Connections}
+    errors: [Unauthenticated, Forbidden, Conflict, Unavailable]
+
   listTestSales:
     route: GET /api/v1/admin/test-sales
     summary: List the test orders that going live would end
@@ -200,7 +213,7 @@ schemas:
         type: array
         items:
           type: string
-          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, test_keys_unused, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused, copy_beside_data]
+          enum: [site_required, links_need_site, guests_need_mail, mail_to_folder, test_keys, test_keys_unused, wrong_currency, only_refunds, provider_connected, backups_beside_data, backups_paused, copy_beside_data, copy_keeps_versions]
       overridden_by: {type: string, description: The flag that takes precedence over the stored values.}
       problem: {type: string, description: Why the stored values could not be put in force.}
       callback_url: {type: string, description: The webhook or redirect address for the provider.}
@@ -214,6 +227,25 @@ schemas:
       copied_until: {type: string, format: date-time, description: "A restore would have everything up to this moment. Absent until the server has copied all its data once since its start."}
       error: {type: string, description: Why the last attempt failed.}
       damage: {type: string, description: "What the last check found missing or damaged, and the server replaces."}
+      standby:
+        type: string
+        enum: [behind, copied, from_backup, restored]
+        description: "Why the server is read-only. `behind`: the copy has later data. `copied`: its folder is a copy of another. `from_backup`: it was
+          restored from a backup. `restored`: it was restored from the copy, and the old server has not stopped."
+      other_server_at: {type: string, format: date-time, description: "On standby: when another server last wrote to the copy. A running one does so every minute."}
+      unshared_sales: {type: array, items: {$ref: UnsharedSale}, description: What only this server or only the copy has.}
+      truncated: {type: boolean, description: There may be more of these.}
+
+  UnsharedSale:
+    type: object
+    required: [order_id, reference, at, kind, on_this_server]
+    additionalProperties: false
+    properties:
+      order_id: {type: string}
+      reference: {$ref: OrderReference}
+      at: {type: string, format: date-time}
+      kind: {type: string, enum: [sale, refund]}
+      on_this_server: {type: boolean, description: "True if only this server has it, and false if only the copy has."}
 
   ConnectionField:
     type: object

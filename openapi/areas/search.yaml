@@ -946,7 +946,7 @@ schemas:
       web_sales_end_minutes: {type: integer, description: "How long before a departure web sales end, and with them its holds."}
       sends_sms: {type: boolean, description: "An SMS provider is connected, so accounts and guests can use a phone number."}
       rehearsal: {type: boolean, description: "The data was restored with --rehearsal, so the server sends no payment, refund, message or event."}
-      replaced: {type: boolean, description: "The off-site copy may hold newer sales than this server, which therefore refuses changes with `server_replaced`."}
+      replaced: {type: boolean, description: "The server is read-only. It refuses changes with `server_replaced` if another may sell, or `data_files_lost`."}
       demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       sign_in_provider:
         type: [object, "null"]

@@ -19,7 +19,7 @@ async function loseDisk(shop, totals) {
   await selling
   removeFolder(shop.data)
 
-  const restored = await shop.restore(shop.data)
+  const restored = await shop.restore(shop.data, ['--take-over'])
   if (restored.code !== 0) throw new Error(restored.text)
   const verified = await runAside(['verify', '--all', '--data', shop.data])
   if (verified.code !== 0) totals.unclean.push(verified.text)

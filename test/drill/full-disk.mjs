@@ -43,13 +43,9 @@ export async function drill(check, { skip }) {
     const sold = await shop.buy(shop.owner)
     const held = await shop.owner.ok('POST', 'orders', shop.order())
     fill(join(inside, 'filler'))
-    // The journal's log may have room for some more rows.
-    const waiting = []
-    await until('the journal to find no room', async () => {
-      const write = waiting.length ? shop.owner.call('POST', 'orders', shop.order()) : shop.client.pay(shop.owner.token, held.order_id)
-      waiting.push(write.catch(() => undefined))
-      return (await server.metric('storage_full')) === 1
-    })
+    await until('the server to find no room', async () => (await server.metric('storage_full')) === 1)
+    const answers = [await shop.client.pay(shop.owner.token, held.order_id), await shop.owner.call('POST', 'orders', shop.order()), await shop.client.call('GET', '/readyz')]
+    check('every write is answered, and so is /readyz', answers.every(({ body }) => body.code === 'storage_full'), answers.map(({ text }) => text))
 
     const signIn = async (user) => {
       const session = await user.ok('POST', 'sessions', { username: user.name, password: 'drill-password-1' })
@@ -73,7 +69,6 @@ export async function drill(check, { skip }) {
     check('the data of that moment verifies, with the audit log', verified.code === 0, verified.out + verified.err)
 
     rmSync(join(inside, 'filler'))
-    await Promise.all(waiting)
     await until('the journal to have room', async () => (await server.metric('storage_full')) === 0)
     check('with room it sells again', (await shop.buy(shop.boss)).status === 'TICKETED')
   } finally {

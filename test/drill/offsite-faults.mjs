@@ -28,6 +28,24 @@ async function checkSettings(check, shop) {
   check('the copy goes on as before', String(filesIn(join(shop.s3.objects, shop.name, 'bases'))) === bases)
 }
 
+async function checkBuckets(check, shop, link) {
+  const warnings = async () => {
+    const tested = await shop.call('POST', 'admin/connections/offsite/test', { values: {} })
+    assert(tested.status < 300, tested.text)
+    return (await shop.call('GET', 'admin/connections')).body.sections.find(({ name }) => name === 'offsite').warnings
+  }
+  Object.assign(link, { versions: new Set(), isLocked: true })
+  await shop.sellOne()
+  await shop.untilCopied()
+  check('a locked bucket takes the copy, and the owner learns that it keeps what is deleted', (await warnings()).includes('copy_keeps_versions'))
+  Object.assign(link, { versions: new Set(), isLocked: false })
+  check('what is deleted leaves a bucket with versions', (await warnings()).length === 0 && link.versions.size === 0, [...link.versions])
+  Object.assign(link, { versions: undefined, fault: 'flaky' })
+  const restored = await shop.restore(join(shop.home, 'flaky'), ['--rehearsal'])
+  check('a restore repeats lists and reads that fail', restored.code === 0, restored.text)
+  link.fault = undefined
+}
+
 async function checkOutages(check, shop, link, awaySeconds, emails) {
   for (const [fault, seconds, error] of [['slow', 7], ['full', 7, /QuotaExceeded/], ['away', awaySeconds, /cannot be reached/]]) {
     const [end, sold, memory, mailed] = [Date.now() + seconds * 1000, shop.sales.length, megabytesOf(shop.server), emails().length]
@@ -59,19 +77,18 @@ async function checkDamage(check, shop, emails) {
   check('damage is noticed, replaced and reported', await until('the alert', () => emails().length > mailed))
 }
 
-async function checkTakeover(check, shop, link) {
-  const isSelling = async (each) => {
-    const held = await each.hold()
-    assert(held.status === 201 || held.body.code === 'server_replaced', held.text)
-    return held.status === 201
-  }
+async function checkTakeover(check, shop) {
   const second = shop.twin(join(shop.home, 'second'))
   await shop.untilCopied()
   await shop.restore(second.data)
   try {
     await second.start()
-    await until('the old server to learn of the new one', async () => /offsite_replaced/.test((await shop.copy()).error), { seconds: 120 })
-    check('a replaced server sells nothing, and the new one does', !(await isSelling(shop)) && await isSelling(second))
+    check('a restored server waits, and the old one goes on', !(await second.isSelling()) && await shop.isSelling())
+    await second.save({})
+    const removed = await second.call('DELETE', 'admin/connections/offsite')
+    check('neither saving nor removing its settings ends that', removed.body.code === 'server_replaced' && !(await second.isSelling()), removed.text)
+    check('`chepiao take-over` does', (await runAside(['take-over', '--data', second.data])).code === 0 && await second.isSelling())
+    await until('the old server to learn of the new one', async () => !(await shop.isSelling()), { seconds: 120, every: 500 })
     const { id: departure } = await departureOn(shop.client, 'S0', 'S4', day(3))
     const refusals = [await shop.call('POST', 'admin/shifts', { opening_float: 0 }), await shop.client.call('GET', '/readyz')]
     check('it takes no other change, and is not ready', refusals.every(({ body }) => body.code === 'server_replaced'), refusals.map(({ text }) => text))
@@ -79,20 +96,24 @@ async function checkTakeover(check, shop, link) {
     check('and its pages know', (await shop.call('GET', 'settings')).body.replaced)
     await shop.close()
     await shop.start()
-    check('also after a restart', !(await isSelling(shop)))
+    check('also after a restart', !(await shop.isSelling()))
   } finally {
     await second.close()
   }
-  await shop.save(shop.values())
-  check('until its settings are saved again', await isSelling(shop))
+  await shop.signInAgain()
+  await shop.call('POST', 'admin/take-over')
+  check('until it takes over in turn', await shop.isSelling())
+  await shop.untilCopied()
+}
 
+async function checkRestoredBackup(check, shop, link) {
   const restored = shop.twin(join(shop.home, 'from-backup'))
   await runAside(['backup', join(shop.home, 'backup'), '--data', shop.data])
   await runAside(['restore', join(shop.home, 'backup'), '--data', restored.data])
   link.fault = 'away'
   try {
     await restored.start()
-    check('a server from a backup does not sell while the copy may be newer', !(await isSelling(restored)))
+    check('a server from a backup does not sell while the copy may be newer', !(await restored.isSelling()))
     await until('it to say why, although the storage is away', async () => /offsite_unclaimed/.test((await restored.copy()).error))
   } finally {
     link.fault = undefined
@@ -106,7 +127,7 @@ async function checkRehearsal(check, shop, link) {
   const moment = new Date().toISOString()
   await shop.sellOne()
   await shop.server.stop()
-  const secrets = [traveller(1).name, 'chief', shop.recoveryKey, shop.values().secret_key, 'Drill line', 'SQLite format', readFileSync(join(shop.data, 'identity.key'))]
+  const secrets = [traveller(shop.sales[0].n).name, 'chief', shop.recoveryKey, shop.values().secret_key, 'Drill line', 'SQLite format', readFileSync(join(shop.data, 'identity.key'))]
   check('the bucket shows no name or key', filesIn(shop.s3.objects).every((file) => secrets.every((each) => !readFileSync(file).includes(each))))
   const writes = link.writes
   for (const [name, flags, missing] of [['last', [], 0], ['earlier', ['--until', moment], 1]]) {
@@ -139,9 +160,11 @@ export async function drill(check, { short }) {
     const asksToConfirm = ({ text }) => text.includes('confirm-email#')
     await shop.call('POST', 'email-confirmations', { token: /#(\S+)/.exec((await smtp.emailTo('chief@example.org', asksToConfirm)).text)[1] })
     await checkSettings(check, shop)
+    await checkBuckets(check, shop, link)
     await checkOutages(check, shop, link, short ? 7 : 3600, emails)
     await checkDamage(check, shop, emails)
-    await checkTakeover(check, shop, link)
+    await checkTakeover(check, shop)
+    await checkRestoredBackup(check, shop, link)
     await checkRehearsal(check, shop, link)
   } finally {
     await shop.close()

@@ -6,6 +6,7 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../cluster/wait.mjs'
+import { removeClockFiles } from '../compat/lib/clock.mjs'
 import { Client, day, departureOn, order, traveller } from './client.mjs'
 import { mockProviders } from './mock-providers.mjs'
 import { importLine, program, run, Server } from './server.mjs'
@@ -15,11 +16,12 @@ import { draw, isGood, read } from './tickets.mjs'
 export const runAside = (words, env = {}) =>
   new Promise((resolve) => execFile(program, words, { env: { ...process.env, ...env } }, (error, out, err) => resolve({ code: error?.code ?? 0, text: out + err })))
 
+let travellers = 0
+
 export class OffsiteShop {
   recoveryKey = randomBytes(20).toString('hex')
-  /** {id, n, payment, paidAt, acknowledgedAt, barcode}, also of payments that were never acknowledged. */
+  /** {id, reference, n, departure, seat, payment, paidAt, acknowledgedAt, barcode}, also of payments that were never acknowledged. */
   sales = []
-  #travellers = 0
 
   static async open(folder, name, s3, endpoint = s3.endpoint) {
     const shop = Object.assign(new OffsiteShop(), { home: join(folder, name), name, s3, endpoint })
@@ -32,10 +34,16 @@ export class OffsiteShop {
 
   async start(...flags) {
     this.server = new Server(this.data, '--payments', this.provider.file, '--unpaid-orders-per-account', '1000', '--open-orders-per-account', '1000000', ...flags)
+    this.server.env = this.clock?.environment()
     await this.server.start()
     this.client?.close()
     this.client = new Client(this.server.port)
     this.token ??= await this.client.signIn('chief')
+  }
+
+  /** It also works on a read-only server, and after a wrong clock has ended the session. */
+  async signInAgain() {
+    this.token = (await this.client.call('POST', '/api/v1/sessions', { body: { username: 'chief', password: 'drill-password-1' } })).body.token
   }
 
   call = (method, path, body) => this.client.call(method, `/api/v1/${path}`, { token: this.token, body, key: randomUUID() })
@@ -59,28 +67,35 @@ export class OffsiteShop {
 
   /** The same shop on another data folder. */
   twin(data) {
-    const other = Object.assign(new OffsiteShop(), { data, provider: this.provider, token: this.token })
-    other.#travellers = this.#travellers
-    return other
+    const { home, name, s3, endpoint, recoveryKey, provider, token, sales } = this
+    return Object.assign(new OffsiteShop(), { data, home, name, s3, endpoint, recoveryKey, provider, token, sales })
   }
 
-  async hold(n = ++this.#travellers) {
+  async hold(n = ++travellers) {
     const { id: departure } = await departureOn(this.client, 'S0', 'S4', day(2 + (n % 10)))
     return this.client.hold(this.token, order(departure, `S${n % 4}`, `S${(n % 4) + 1}`, n))
   }
 
   async sellOne() {
-    const n = ++this.#travellers
+    const n = ++travellers
     const held = await this.hold(n)
     assert.equal(held.status, 201, held.text)
     const begun = await this.call('POST', `orders/${held.body.order_id}/payments`, { method: 'stripe' })
     assert.equal(begun.status, 201, begun.text)
-    const sale = { id: held.body.order_id, n, payment: begun.body.payment_id, paidAt: Date.now() }
+    const [{ departure_id: departure, from, coach, seat }] = held.body.tickets
+    const sale = { id: held.body.order_id, reference: held.body.reference, n, departure, seat: [departure, from.code, coach, seat].join(), payment: begun.body.payment_id, paidAt: Date.now() }
     this.sales.push(sale)
     this.provider.payments.get(sale.payment).isPaid = true
     assert.equal(await this.provider.notify(`http://127.0.0.1:${this.server.port}`, sale.payment), 200)
     sale.acknowledgedAt = Date.now()
     sale.barcode = await this.#barcodeOf(sale.id)
+  }
+
+  /** Whether it takes an order. Otherwise it must refuse with `code`. */
+  async isSelling(code = 'server_replaced') {
+    const held = await this.hold()
+    assert(held.status === 201 || held.body.code === code, held.text)
+    return held.status === 201
   }
 
   /** Sells until `isOver()`. A failure before that is thrown. */
@@ -109,5 +124,6 @@ export class OffsiteShop {
   async close() {
     this.client?.close()
     await this.server?.kill()
+    if (this.clock) removeClockFiles(this.server.process.pid)
   }
 }

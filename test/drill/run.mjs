@@ -1,5 +1,6 @@
 // Runs drills against the real program: `node test/drill/run.mjs [--short] [NAME...]`. Ends with one line.
 import { parseArgs } from 'node:util'
+import * as accidents from './accidents.mjs'
 import * as activations from './activations.mjs'
 import * as agency from './agency.mjs'
 import * as agencyAir from './agency-air.mjs'
@@ -36,6 +37,7 @@ import * as crowd from './crowd.mjs'
 import * as currencies from './currencies.mjs'
 import * as customers from './customers.mjs'
 import * as firstRun from './first-run.mjs'
+import * as defaultBackups from './default-backups.mjs'
 import * as departures from './departures.mjs'
 import * as dashboard from './dashboard.mjs'
 import * as dialects from './dialects.mjs'
@@ -94,6 +96,7 @@ import * as recordedTax from './recorded-tax.mjs'
 import * as reports from './reports.mjs'
 import * as resellers from './resellers.mjs'
 import * as restore from './restore.mjs'
+import * as restoreAccounts from './restore-accounts.mjs'
 import * as saleStart from './sale-start.mjs'
 import * as salesEnd from './sales-end.mjs'
 import * as sandbox from './sandbox.mjs'
@@ -112,12 +115,13 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, 'own-country': ownCountry, alerts, services, counter, crowd, feeds, editions, network, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, 'full-disk': fullDisk, clock, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, 'unreliable-mail': unreliableMail, languages, translations, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, books, breakdown, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, 'recorded-tax': recordedTax, canary, groups, parties, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, resellers, 'billing-accounts': billingAccounts, 'sale-start': saleStart, 'sales-end': salesEnd, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-currency': agencyCurrency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-disruptions': agencyDisruptions, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-changes': agencyChanges, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, phones, reach, pricing, printing, products, 'promo-codes': promoCodes, 'moving-in': movingIn, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
+const drills = { newcomer, 'coach-demo': coachDemo, migrate, sandbox, 'go-live': goLive, 'own-country': ownCountry, alerts, services, counter, crowd, feeds, editions, network, 'import-guard': importGuard, modes, realtime, kafka, keeping, restore, 'restore-accounts': restoreAccounts, 'default-backups': defaultBackups, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'disk-loss': diskLoss, accidents, 'full-disk': fullDisk, clock, 'offsite-faults': offsiteFaults, 'durable-requests': durableRequests, emails, 'unreliable-mail': unreliableMail, languages, translations, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, books, breakdown, 'late-refunds': lateRefunds, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, 'recorded-tax': recordedTax, canary, groups, parties, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, resellers, 'billing-accounts': billingAccounts, 'sale-start': saleStart, 'sales-end': salesEnd, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-currency': agencyCurrency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-alerts': agencyAlerts, 'agency-disruptions': agencyDisruptions, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-changes': agencyChanges, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, phones, reach, pricing, printing, products, 'promo-codes': promoCodes, 'moving-in': movingIn, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, 'watch-nodes': watchNodes, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {
     short: { type: 'boolean', default: false },
     postgres: { type: 'boolean' }, // read by postgres.mjs
+    seed: { type: 'string' }, // for accidents
     // For record-day:
     tickets: { type: 'string' },
     national: { type: 'string' },

@@ -133,7 +133,8 @@ export class Server {
       for (const stream of streams) stream.close()
       return { code, signal }
     })
-    const address = () => streams.map(({ text }) => text).join('').match(/http:\/\/127\.0\.0\.1:(\d+)/)
+    // The log may name a bucket's address first.
+    const address = () => streams.map(({ text }) => text).join('').match(/http:\/\/127\.0\.0\.1:(\d+)(?!\d|\/copies)/)
     this.port = Number((await this.#whileRunningUntil(address, 2))[1])
     if (this.database) await this.#untilLeader()
     this.readyAfter = performance.now() - this.started

@@ -32,19 +32,33 @@ export class S3Server {
   /** The values of the console's section. */
   settings = (prefix, endpoint = this.endpoint) => ({ endpoint, bucket: this.bucket, prefix, access_key: accessKey, secret_key: secretKey })
 
-  /** A way to the server with its own `endpoint`. Set its `fault` to "away", "slow" or "full". `writes` counts what is not a GET. */
+  /**
+   * A way to the server with its own `endpoint`. Set its `fault` to "away", "slow", "full" or "flaky", which fails every third request.
+   * `writes` counts what is not a GET. With `versions`, a set, deleted keys stay there until their version is deleted. With `isLocked`, that
+   * is refused, and so is an upload without a checksum.
+   */
   async openLink() {
-    const link = { fault: undefined, writes: 0 }
+    const link = { fault: undefined, writes: 0, requests: 0 }
     const proxy = http.createServer(async (request, response) => {
       const { method, url: path, headers } = request
       if (method !== 'GET') ++link.writes
       if (link.fault === 'away') return request.socket.destroy()
       if (link.fault === 'slow') await sleep(3000)
-      if (link.fault === 'full' && method === 'PUT') {
-        await once(request.resume(), 'end')
-        return response.writeHead(507).end('<Error><Code>QuotaExceeded</Code><Message>The bucket is full</Message></Error>')
+      const answer = (status, text) => once(request.resume(), 'end').then(() => response.writeHead(status).end(text))
+      const refuse = (status, code) => answer(status, `<Error><Code>${code}</Code><Message>Refused by the test</Message></Error>`)
+      if (link.fault === 'full' && method === 'PUT') return refuse(507, 'QuotaExceeded')
+      if (link.fault === 'flaky' && ++link.requests % 3 === 0) return refuse(503, 'SlowDown')
+      if (link.isLocked && method === 'PUT' && !headers['content-md5']) return refuse(400, 'InvalidRequest')
+      if (link.versions) {
+        const { pathname, searchParams } = new URL(path, link.endpoint)
+        const key = pathname.slice(this.bucket.length + 2)
+        const versions = [...link.versions].map((each) => `<Version><Key>${each}</Key><VersionId>1</VersionId></Version>`)
+        if (searchParams.has('versions')) return answer(200, `<ListVersionsResult>${versions.join('')}</ListVersionsResult>`)
+        if (searchParams.has('versionId')) return link.isLocked ? refuse(403, 'AccessDenied') : answer(link.versions.delete(key) ? 204 : 404)
+        if (method === 'DELETE') link.versions.add(key)
       }
-      const onward = http.request({ host: '127.0.0.1', port: this.port, method, path, headers }, (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)))
+      const marker = link.versions && method === 'DELETE' ? { 'x-amz-delete-marker': 'true' } : {}
+      const onward = http.request({ host: '127.0.0.1', port: this.port, method, path, headers }, (reply) => reply.pipe(response.writeHead(reply.statusCode, { ...reply.headers, ...marker })))
       request.pipe(onward.on('error', () => response.destroy()))
       response.on('close', () => onward.destroy())
     })

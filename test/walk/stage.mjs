@@ -71,7 +71,7 @@ export class Stage {
     await Promise.all([this.provider.start(), this.mailbox.start(), this.sms.start()])
     this.server = new Server(this.data, '--grpc', `127.0.0.1:${grpcPort}`,
       '--wire12306', `127.0.0.1:${wirePort}`, '--wire12306-certificate', certificate, '--wire12306-key', key,
-      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1', '--clock-gap-days', '90', '--site', 'https://tickets.example.org')
+      '--gtfs-rt-url', await this.realtime.start(), '--gtfs-rt-seconds', '1', '--site', 'https://tickets.example.org')
     this.server.port = port
     this.grpcArguments = [compileProtos(this.folder), `127.0.0.1:${grpcPort}`]
     this.clock = new Clock(startTime - 5 * minute)
@@ -149,13 +149,26 @@ export class Stage {
   async restoreFrom(source) {
     await this.stop('kill')
     removeFolder(this.data)
-    await this.command('restore', source)
+    await this.command('restore', source, '--take-over')
     await this.#start()
   }
 
-  async #start() {
+  /** One start with a clock that is ahead, and then one with the right time. */
+  async startWithWrongClock(ahead) {
+    await this.stop('kill')
+    this.clock.advance(ahead)
+    await this.#start([])
+    await this.stop('stop')
+    this.clock.advance(-ahead)
+    await this.#start()
+  }
+
+  /** The restarts stand for time that a running server would have seen pass, so it need not doubt them. */
+  async #start(flags = ['--clock-gap-days', '0']) {
+    const { settings } = this.server
     this.server.env = this.clock.environment()
-    await this.server.start()
+    this.server.settings = [...settings, ...flags]
+    await this.server.start().finally(() => (this.server.settings = settings))
     this.http = new Client(this.server.port)
     this.wire = new WireClient(...this.wireAddress)
     this.wire.connections = new https.Agent({ keepAlive: true })

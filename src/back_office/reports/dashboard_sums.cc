@@ -20,4 +20,8 @@ std::vector<quarter_sales> sales_by_quarter(sql::connection& db,
   return out;
 }
 
+bool has_revenue(sql::connection& db) {
+  return db.prepare("SELECT 1 FROM sales_quarters WHERE revenue > 0 LIMIT 1").step();
+}
+
 }  // namespace chepiao::reports

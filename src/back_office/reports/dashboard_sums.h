@@ -36,4 +36,7 @@ std::vector<quarter_sales> sales_by_quarter(sql::connection&,
                                             instant from,
                                             instant until);
 
+// Whether anything was ever sold for money.
+bool has_revenue(sql::connection&);
+
 }  // namespace chepiao::reports

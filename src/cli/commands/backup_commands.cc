@@ -10,14 +10,18 @@
 #include "cli/commands/load_database.h"
 #include "cli/commands/point_in_time.h"
 #include "cli/commands/temporary_folder.h"
+#include "cli/commands/terminal_question.h"
 #include "platform/base/clock.h"
+#include "platform/base/file_descriptor.h"
 #include "platform/base/io.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
 #include "server/control/control.h"
 #include "server/control/restore_report.h"
+#include "server/offsite/writer_claim.h"
 #include "server/settings/commands.h"
 #include "server/settings/exit_code.h"
+#include "server/storage/account_money.h"
 #include "server/storage/archive_check.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/database_copy.h"
@@ -71,37 +75,67 @@ int finish_backup(backup_arguments const& arguments, std::filesystem::path const
 constexpr auto kIncompleteRestore =
     "It is missing or damaged in the backup. Everything else is restored";
 
-// A copy that is damaged leaves nothing behind.
-journal::position restore_journal(restore_arguments const& arguments,
-                                  std::uint64_t last,
-                                  std::filesystem::path const& unfinished) {
+// With half of the data a server would sell, and with none it would begin anew. So the mark comes
+// before any slow work. A failure of `fill` that has written nothing leaves nothing.
+auto with_unfinished_mark(std::filesystem::path const& folder, auto const& fill) {
+  require_empty_restore_target(folder);
+  auto const is_new = !exists(folder);
+  create_private_folder(folder);
+  auto const mark = folder / kUnfinishedRestore;
+  if (!posix::descriptor{mark, O_WRONLY | O_CREAT, S_IRUSR}.is_open()) posix::fail(mark, "open");
+  posix::sync_folder(mark);
   try {
-    return last == 0 ? journal::backup(arguments.source, arguments.data)
-                     : journal::copy_journal(*journal::open_journal(arguments.source),
-                                             arguments.data, last);
+    return fill();
   } catch (...) {
-    std::filesystem::remove(unfinished);
+    auto const is_data = [](auto const& each) {
+      return each.path().filename() != kUnfinishedRestore && each.path().filename() != "lost+found";
+    };
+    if (std::ranges::none_of(std::filesystem::directory_iterator{folder}, is_data)) {
+      remove(mark);
+      if (is_new) remove(folder);
+    }
     throw;
   }
 }
 
 // Leaves the folder marked as unfinished.
 journal::position restore_folder(restore_arguments const& arguments, std::string const& until) {
-  require_empty_restore_target(arguments.data);
-  auto const source = read_only_folder{arguments.source};
-  require_sound_copy(arguments.source, arguments.source);
-  auto const last = until.empty() ? 0 : find_restore_point(arguments.source, until);
-  create_private_folder(arguments.data);
-  // With half of it a server would sell, and make new keys for what it cannot read.
-  auto const unfinished = arguments.data / kUnfinishedRestore;
-  system_io{}.write_atomic(unfinished, {});
-  auto const end = restore_journal(arguments, last, unfinished);
-  copy_closed_stores(arguments.source, arguments.data);
-  copy_screenshots(arguments.source, arguments.data);
-  if (last != 0) {
-    rewind_to_journal(arguments.data);
+  return with_unfinished_mark(arguments.data, [&] {
+    auto const source = read_only_folder{arguments.source};
+    require_sound_copy(arguments.source, arguments.source);
+    auto const last = until.empty() ? 0 : find_restore_point(arguments.source, until);
+    auto const end = last == 0 ? journal::backup(arguments.source, arguments.data)
+                               : journal::copy_journal(*journal::open_journal(arguments.source),
+                                                       arguments.data, last);
+    copy_closed_stores(arguments.source, arguments.data);
+    copy_screenshots(arguments.source, arguments.data);
+    if (last != 0) {
+      rewind_to_journal(arguments.data);
+      reverse_task_fares(arguments.data, *journal::open_journal(arguments.source), last);
+    }
+    return end;
+  });
+}
+
+void hand_over(std::filesystem::path const& folder,
+               restored_offsite_copy const& copy,
+               bool is_asked) {
+  if (!is_asked && copy.has_writer_stopped) {
+    fmt::print("The old server has stopped. A server on this folder takes its place.\n");
+    return;
   }
-  return end;
+  auto const question = fmt::format(
+      "The old server last wrote to the copy at {}. Is it off for good?\n"
+      "(旧服务器是否已永久停止？)",
+      to_rfc3339_utc(copy.last_written_at));
+  if (is_asked || ask_on_terminal(question).value_or(false)) {
+    offsite::take_over(folder);
+    fmt::print("A server on this folder takes the off-site copy over, and sells.\n");
+  } else {
+    fmt::print(
+        "The old server may still run. A server on this folder is read-only until that one is "
+        "stopped,\nor you take over under Go live or with `chepiao take-over`.\n");
+  }
 }
 
 int restore_from_copy(restore_arguments const& arguments, restore_options const& options) {
@@ -110,17 +144,13 @@ int restore_from_copy(restore_arguments const& arguments, restore_options const&
                         "restore an off-site copy with --data, and then migrate that folder",
                         "请先用 --data 恢复异地副本，再迁移该目录"};
   }
-  require_empty_restore_target(arguments.data);
-  auto const restored =
-      restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
+  auto const restored = with_unfinished_mark(arguments.data, [&] {
+    return restore_offsite_copy(arguments.source, options.offsite, arguments.data, options.until);
+  });
   auto const report = finish_restore(arguments.data, restored.until, options);
   fmt::print("restored to {}: everything up to {}\n{}", arguments.data.string(),
              to_rfc3339_utc(restored.until), report);
-  if (!options.is_rehearsal) {
-    fmt::print(
-        "A server on this folder takes the off-site copy over. Stop the old one for good "
-        "first, or restore with --rehearsal.\n");
-  }
+  if (!options.is_rehearsal) hand_over(arguments.data, restored, options.offsite.takes_over);
   if (!restored.shortfall.empty()) {
     append_to_restore_report(arguments.data,
                              fmt::format("\nINCOMPLETE: {}.\n", restored.shortfall));
@@ -220,7 +250,8 @@ std::string finish_restore(std::filesystem::path const& data_folder,
       .restored_to = restored_to,
       .restored_at = std::max({system_clock{}.now(), restored_to, earlier.restored_at}),
       .is_rehearsal = options.is_rehearsal || earlier.is_rehearsal};
-  auto const summary = describe_restore(record);
+  auto const summary =
+      describe_restore(record) + reverse_unmatched_postings(data_folder, restored_to);
   write_restore_record(data_folder, record);
   append_to_restore_report(data_folder, summary);
   std::filesystem::remove(data_folder / "alerts");  // so that this server announces its own
@@ -239,7 +270,13 @@ std::string finish_restore(std::filesystem::path const& data_folder,
                      kRestoreReportFile);
 }
 
-int restore(restore_arguments const& arguments, restore_options const& options) {
+int restore(restore_arguments const& arguments, restore_options const& given) {
+  constexpr auto kQuestion =
+      "Is this only a rehearsal? If not, a server on the restored data sends real refunds and "
+      "emails.\n(这只是演练吗？如果不是，恢复后的服务器会发出真实的退款和邮件。)";
+  auto options = given;
+  options.is_rehearsal = given.is_rehearsal ||
+                         (!given.offsite.takes_over && ask_on_terminal(kQuestion).value_or(false));
   if (is_offsite_copy(arguments.source)) {
     return restore_from_copy(arguments, options);
   }
@@ -267,7 +304,7 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
   if (!options.is_rehearsal) {
     fmt::print(
         "If you keep an off-site copy, it has the later sales: restore that instead. A server on "
-        "this folder would sell only after the copy's settings are saved again.\n");
+        "this folder would sell only after you take over.\n");
   }
   require_segments(arguments.data, kIncompleteRestore);
   return kDone;

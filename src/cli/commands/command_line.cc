@@ -212,8 +212,9 @@ void add_keeping(CLI::App& app,
       ->required();
   add_database_options(restore_command, cluster->database);
   add_archive_option(restore_command, cluster->database);
-  restore_command.add_option("--until", cluster->until,
-                             "restore the sales journal only up to this row or RFC 3339 time");
+  restore_command.add_option(
+      "--until", cluster->until,
+      "restore only up to this row of the sales journal, or this RFC 3339 time");
   add_offsite_options(restore_command, cluster->offsite);
   add_provider_options(restore_command, cluster->providers);
   restore_command.add_flag("--rehearsal", cluster->is_rehearsal,
@@ -223,6 +224,7 @@ void add_keeping(CLI::App& app,
       [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });
 
   add_check_restore(app, choice.run);
+  add_take_over(app, choice.run);
 
   auto& rebuild_command =
       *app.add_subcommand("rebuild", "rebuild the read models from the journal");

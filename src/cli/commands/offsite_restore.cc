@@ -1,21 +1,25 @@
 #include "cli/commands/offsite_restore.h"
 
 #include <cstdlib>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <string_view>
+#include <utility>
 
 #include <CLI/CLI.hpp>
 
+#include "cli/commands/server_answer.h"
 #include "platform/base/io.h"
 #include "platform/http_client/dialer.h"
+#include "platform/journal/open_journal.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/scan.h"
 #include "server/offsite/destination.h"
 #include "server/offsite/folder_store.h"
+#include "server/offsite/retrying_store.h"
 #include "server/offsite/writer_claim.h"
 #include "server/storage/storage_error.h"
-#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 namespace {
@@ -80,16 +84,28 @@ void add_offsite_options(CLI::App& command, offsite_arguments& to) {
                      "region of the bucket, if the endpoint does not name it");
   command.add_option("--endpoint-certificates", to.trusted,
                      "PEM file with the certificates to trust for the endpoint");
+  command.add_flag(
+      "--take-over", to.takes_over,
+      "the off-site copy's old server is gone for good, so do not wait for it to stop");
+}
+
+void add_take_over(CLI::App& app, std::function<int()>& run) {
+  auto const data = std::make_shared<std::filesystem::path>("data");
+  auto& command = *app.add_subcommand(
+      "take-over", "let a read-only server sell; make sure first that no other server does");
+  command.add_option("--data", *data, "data folder")->capture_default_str();
+  command.callback(
+      [data, &run] { run = [data] { return print_server_answer(*data, "take-over"); }; });
 }
 
 bool is_offsite_copy(std::filesystem::path const& source) {
   return source.native().starts_with(kBucketScheme) || offsite::folder_store::is_marked(source);
 }
 
-offsite::restored_copy restore_offsite_copy(std::filesystem::path const& source,
-                                            offsite_arguments const& given,
-                                            std::filesystem::path const& data_folder,
-                                            std::string const& until) {
+restored_offsite_copy restore_offsite_copy(std::filesystem::path const& source,
+                                           offsite_arguments const& given,
+                                           std::filesystem::path const& data_folder,
+                                           std::string const& until) {
   auto const time = parse_rfc3339(until);
   if (!time && !until.empty()) {
     throw storage_error{"position_not_in_backup",
@@ -102,12 +118,13 @@ offsite::restored_copy restore_offsite_copy(std::filesystem::path const& source,
   try {
     auto const from = destination_of(source, given);
     auto const store = offsite::open_store(from, client);
-    auto const repository = offsite::repository{*store, from.key};
-    auto const bases = repository.bases();
+    auto patient = offsite::retrying_store{*store};
+    auto const repository = offsite::repository{patient, from.key};
+    // First, so that whatever a running server adds meanwhile counts as later.
+    auto const last = repository.last_change();
     auto restored = offsite::restore_copy(repository, data_folder, time);
-    require_sound_copy(data_folder, data_folder);
-    offsite::claim_repository(data_folder, bases);
-    return restored;
+    offsite::await_handover(data_folder, {last, journal::open_journal(data_folder)->end().seq});
+    return {std::move(restored), last.is_last, last.at};
   } catch (std::invalid_argument const& e) {
     refuse_offsite_arguments(e.what());
   } catch (offsite::store_unavailable const& e) {

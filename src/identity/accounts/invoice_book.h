@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -34,6 +35,8 @@ class invoice_book {
   invoice_book(identity_means const& with, int retention_years, instant restored_at)
       : with_{with}, retention_years_{retention_years}, restored_at_{restored_at} {}
 
+  void note_restore(instant at) { restored_at_ = at; }
+
   // Oldest first. Reads the database. Throws corrupt_bytes.
   std::vector<kept_invoice> of(order_id) const;
   std::vector<kept_invoice> of(account_id) const;
@@ -66,7 +69,7 @@ class invoice_book {
 
   identity_means const with_;
   int const retention_years_;
-  instant const restored_at_;
+  std::atomic<instant> restored_at_;
 };
 
 }  // namespace chepiao

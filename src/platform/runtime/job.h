@@ -17,8 +17,10 @@ struct job {
   seconds at{};  // after midnight in the operator's zone
   // Says what came of it, in one line without personal data; throws what went wrong.
   std::function<std::string()> work;
-  // If set, it replaces `at`. While it gives nothing, the job is not listed and runs only on request.
+  // If set, it replaces `at`. While it gives nothing, the job is not listed and runs only on
+  // request.
   std::function<std::optional<seconds>()> schedule = {};
+  std::function<instant()> not_before = {};  // unless it is asked for
 };
 
 enum class job_outcome : std::uint8_t { never_ran, done, failed };

@@ -25,6 +25,8 @@ inline constexpr auto kConnections = std::to_array<refusal_row>({
      "The server cannot write to the backup folder. Check the disk and the folder's permissions"},
     {"server_replaced", 503, "本服务器的数据可能已过时，已停止售票和办理业务，请联系运营方",
      "This server's data may be out of date, so it has stopped selling. Contact the operator"},
+    {"data_files_lost", 503, "本服务器的数据文件已丢失，已停止售票和办理业务，请联系运营方",
+     "This server has lost its data files, so it has stopped selling. Contact the operator"},
 });
 
 inline constexpr auto connection_overridden = refusal_id{kConnections, "connection_overridden"};
@@ -37,5 +39,6 @@ inline constexpr auto public_demo = refusal_id{kConnections, "public_demo"};
 inline constexpr auto backup_folder_unwritable =
     refusal_id{kConnections, "backup_folder_unwritable"};
 inline constexpr auto server_replaced = refusal_id{kConnections, "server_replaced"};
+inline constexpr auto data_files_lost = refusal_id{kConnections, "data_files_lost"};
 
 }  // namespace chepiao::refusal_code

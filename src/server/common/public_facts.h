@@ -1,8 +1,11 @@
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "platform/base/refusal.h"
 #include "platform/runtime/live_value.h"
 
 namespace chepiao::api {
@@ -30,7 +33,8 @@ struct public_facts {
   bool rehearsal = false;    // as server_config::is_rehearsal
   bool is_behind_proxy = false;
   live_value<connected_services> connected = {};
-  live_value<bool> is_replaced{false};  // as offsite::copy_status::is_replaced
+  // Why the server takes no changes; nothing if it does. Cheap, on any thread.
+  std::function<std::optional<refusal_id>()> read_only = [] { return std::nullopt; };
 };
 
 }  // namespace chepiao::api

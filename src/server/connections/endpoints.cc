@@ -1,4 +1,5 @@
 #include "server/connections/endpoints.h"
+#include "platform/base/order_reference.h"
 
 #include <algorithm>
 #include <array>
@@ -23,7 +24,6 @@
 #include "server/connections/test_mode.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/storage/backup_repository.h"
-#include "server/storage/same_disk.h"
 
 namespace chepiao::app::connections {
 namespace {
@@ -73,7 +73,7 @@ class overview {
             {"payments", takes_money},
             {"test_mode", !c_.payments.is_in_test_mode()},
             {"backups", has_backup_elsewhere() ||
-                            (copy_.copied_until && copy_.error.empty() && !is_copy_on_data_disk())},
+                            (copy_.copied_until && copy_.error.empty() && !copy_.is_on_data_disk)},
             {"tax", !invoicing.taxes.rates.empty()},
             {"seller_address", !invoicing.seller.address.empty()},
             {"terms", c_.shop.terms_version() != 0},
@@ -95,10 +95,26 @@ class overview {
            backups_.protects_data();
   }
 
-  bool is_copy_on_data_disk() const {
-    auto const values = state_.stored.find(section_id::offsite);
-    return values != state_.stored.end() && value_of(values->second, "storage") == "folder" &&
-           is_on_same_disk(value_of(values->second, "folder"), c_.data_folder);
+  contract::OffsiteCopy copy_json() const {
+    auto const sale_json = [this](offsite::unshared_sale const& each) {
+      return contract::UnsharedSale{.order_id = to_text(each.order),
+                                    .reference = to_text(reference_of(each.order)),
+                                    .at = c_.local(each.at),
+                                    .kind = each.is_refund ? "refund" : "sale",
+                                    .on_this_server = each.is_here};
+    };
+    auto out = contract::OffsiteCopy{.copied_until = c_.local(copy_.copied_until),
+                                     .error = contract::unless_empty(copy_.error),
+                                     .damage = contract::unless_empty(copy_.damage)};
+    if (copy_.standby) {
+      out.standby = name_of(*copy_.standby);
+      out.other_server_at = c_.local(copy_.unshared.other_server_at);
+    }
+    if (!copy_.unshared.sales.empty() || copy_.unshared.is_truncated) {
+      out.unshared_sales = contract::list_of(copy_.unshared.sales, sale_json);
+      out.truncated = copy_.unshared.is_truncated;
+    }
+    return out;
   }
 
   bool keys_need_second_factor() const {
@@ -168,7 +184,8 @@ class overview {
              return provider_of(each) != nullptr;
            }));
     } else if (of.id == section_id::offsite) {
-      warn("copy_beside_data", is_copy_on_data_disk());
+      warn("copy_beside_data", copy_.is_on_data_disk);
+      warn("copy_keeps_versions", !copy_.kept_versions.empty());
     } else if (of.id == section_id::backups && plan_.daily_at) {
       warn("backups_beside_data", backups_.is_on_data_disk());
       warn("backups_paused", backup_.is_paused);
@@ -189,11 +206,7 @@ class overview {
         .warnings = warnings(of, !flag.empty()),
         .overridden_by = contract::unless_empty(flag)};
     if (state_.problems.contains(of.id)) out.problem = state_.problems.at(of.id);
-    if (of.id == section_id::offsite && copy_.is_on) {
-      out.copy = {.copied_until = c_.local(copy_.copied_until),
-                  .error = contract::unless_empty(copy_.error),
-                  .damage = contract::unless_empty(copy_.damage)};
-    }
+    if (of.id == section_id::offsite && copy_.is_on) out.copy = copy_json();
     if (of.needs_site() && flag.empty() && settings_.has_site()) {
       auto const brand = of.brand();
       out.callback_url =
@@ -260,6 +273,11 @@ void add_endpoints(api::endpoint_table& table,
         auto const outcome = settings.test(*of, changes_in(body), body.send_to.value_or(""));
         if (!outcome) return with_reason(outcome.error());
         return {};
+      });
+  table.add<api::op::takeOver>(
+      [&settings, backups](request_context const& c) -> result<contract::Connections> {
+        TRY(settings.take_over());
+        return overview{c, settings, backups}.json();
       });
   table.add<api::op::removeConnection>(
       [&settings, backups](request_context const& c) -> result<contract::Connections> {

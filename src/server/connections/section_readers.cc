@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <boost/json/serialize.hpp>
 
+#include "platform/db/mount.h"
 #include "platform/http_client/destination.h"
 #include "platform/text/ascii.h"
 #include "platform/text/byte_view.h"
@@ -233,7 +234,9 @@ backup_plan read_backups(field_values const* values, server_config const& config
   auto const nightly = given.backups ? given.backups : given.default_backups;
   auto plan = backup_plan{nightly.value_or(data / "backups"), given.backups_kept,
                           given.backup_weeks, given.backup_months, std::nullopt};
-  if (nightly) plan.daily_at = std::chrono::hours{3};
+  // A node's own folder would be missing for the next leader.
+  plan.is_default = !nightly && values == nullptr && !postgres::find_mount(config.folder);
+  if (nightly || plan.is_default) plan.daily_at = std::chrono::hours{3};
   if (values == nullptr) return plan;
   constexpr auto kNoTime = "daily_at must be a time such as 03:00";
   auto const daily_at = value_of(*values, "daily_at");

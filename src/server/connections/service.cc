@@ -106,6 +106,11 @@ checked<std::vector<std::string_view>> service::save(section const& of,
 
 result<void> service::remove(section const& of) {
   auto const lock = TRY(begin_change());
+  // Only a take-over may end a standby.
+  if (of.id == section_id::offsite && offsite_copy() != nullptr &&
+      offsite_copy()->status().standby) {
+    return refuse(refusal_code::server_replaced);
+  }
   auto const stored = current().stored;
   if (in_force(of.id, stored, config()) != nullptr) {
     auto const needs_site = [&](section const& each) {
@@ -116,6 +121,12 @@ result<void> service::remove(section const& of) {
     TRY(require_settled(of));
   }
   if (stored.contains(of.id)) commit(of, {});
+  return {};
+}
+
+result<void> service::take_over() {
+  auto const lock = TRY(begin_change());
+  if (deps_.with.offsite_copy != nullptr) deps_.with.offsite_copy->take_over();
   return {};
 }
 

@@ -58,6 +58,8 @@ class service {
                                               field_values const& changes,
                                               std::string const& send_to);
   result<void> remove(section const&);
+  // As offsite::service::take_over.
+  result<void> take_over();
 
   live_value<backup_plan> const backups{};
   live_value<std::string> const heartbeat_url{};  // empty: there is none

@@ -25,8 +25,14 @@ namespace chepiao::app {
 namespace {
 
 constexpr auto kTextBytesMax = std::size_t{4'000};
+constexpr auto kTakeOverRequest = std::string_view{"take-over"};
 
 std::string run_operation(server& s, std::string const& line) {
+  if (line == kTakeOverRequest) {
+    auto const done = s.connected.take_over();
+    return done ? "ok\tthis server sells"
+                : fmt::format("failed: {}", row_of(done.error().code).text_en);
+  }
   if (is_event_request(line)) {
     return answer_event_request(s.events, line);
   }
@@ -131,7 +137,7 @@ std::string obey(server& s, std::string const& line) {
   if (is_catalog_request(line)) {
     return answer_catalog_request(s, line);
   }
-  if (operations::is_one(line) || is_event_request(line)) {
+  if (operations::is_one(line) || is_event_request(line) || line == kTakeOverRequest) {
     auto const only_asks =
         line == "jobs" || line == "keys" || line == "staff" || line == "events" || line == "clock";
     auto const unreachable = unreachable_items(s, line);  // before its passengers are moved

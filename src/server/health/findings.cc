@@ -105,6 +105,18 @@ finding damage_finding(std::vector<std::string> const& files,
           .is_conclusive = has_read_all || time.now - time.started_at >= hours{25}};
 }
 
+finding lost_files_finding(std::vector<std::string> const& files) {
+  return {.is = level::critical,
+          .summary = worded("售票已停止：{} 已丢失", "Sales stopped, because these are gone: {}",
+                            list_text(files)),
+          .subjects = {"lost"}};
+}
+
+finding second_copy_finding(bool has_one) {
+  if (has_one) return {level::ok, ok_text()};
+  return {level::warning, {"所有订单只存于一块磁盘", "All orders are on one disk"}};
+}
+
 finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped) {
   constexpr auto kUsualLagRowsMax = 1000U;
   if (is_stopped) return {level::critical, {"已停止更新，请重启", "Stopped, restart the server"}};
@@ -144,10 +156,10 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
 }
 
 finding offsite_finding(offsite_facts const& copy, check_time const& time) {
-  if (copy.is_replaced) {
+  if (copy.is_on_standby) {
     return {.is = level::critical,
-            .summary = {"售票已停止：副本中可能有更新的销售记录",
-                        "Sales stopped: the copy may hold newer sales"},
+            .summary = {"售票已停止：可能有另一台服务器在售票，或副本中有更新的销售记录",
+                        "Sales stopped: another server may be selling, or the copy is newer"},
             .cause = copy.error,
             .subjects = {"replaced"}};
   }
@@ -157,6 +169,13 @@ finding offsite_finding(offsite_facts const& copy, check_time const& time) {
     return {copy.error.empty() ? level::warning : level::critical,
             worded("自 {} 起未能更新", "Not up to date since {}", time_text(time.now - lag, time)),
             copy.error};
+  }
+  if (copy.abandoned_sales > 0) {
+    return {.is = level::warning,
+            .summary = worded("旧服务器的 {} 笔销售或退款不在本机",
+                              "Sales and refunds of the old server that are missing here: {}",
+                              number_text(copy.abandoned_sales)),
+            .subjects = {"abandoned"}};
   }
   if (!copy.damage.empty()) {
     return {

@@ -30,16 +30,20 @@ finding disk_finding(std::optional<std::filesystem::space_info> const&);
 finding damage_finding(std::vector<std::string> const& files,
                        std::span<job_view const>,
                        check_time const&);
+finding lost_files_finding(std::vector<std::string> const& files);
 finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped);
 
 finding backup_finding(std::span<job_view const>, check_time const&);
+// For a shop that has taken real money.
+finding second_copy_finding(bool has_one);
 // `copied_until` is nothing until all data was copied once since `on_since`.
 struct offsite_facts {
   instant on_since;
   std::optional<instant> copied_until;
   std::string error;
   std::string damage;
-  bool is_replaced = false;
+  bool is_on_standby = false;
+  std::size_t abandoned_sales = 0;  // by a take-over
 };
 finding offsite_finding(offsite_facts const&, check_time const&);
 finding clock_finding(clock_status);

@@ -1,11 +1,15 @@
 #include "server/jobs/backup_job.h"
 
+#include <cstdint>
 #include <stdexcept>
+#include <system_error>
 
 #include <spdlog/spdlog.h>
 
 #include "server/storage/backup_repository.h"
 #include "server/storage/partial_backup.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
@@ -26,6 +30,23 @@ std::filesystem::path back_up_under_free_name(daily_work const& with, backup_fol
   throw std::runtime_error{"no name is free from " + all.place_for(now).string() + " on"};
 }
 
+// A backup that fills the data's disk would stop the sales.
+void require_room_beside_data(std::filesystem::path const& data_folder) {
+  constexpr auto kMargin = std::uintmax_t{64} << 20U;
+  auto bytes = std::uintmax_t{0};
+  for (auto const& each : all_stores()) {
+    auto absent = std::error_code{};
+    auto const size = std::filesystem::file_size(data_folder / each.name, absent);
+    if (!absent && is_required(each)) bytes += size;
+  }
+  if (space(data_folder).available < 3 * bytes + kMargin) {
+    throw storage_error{
+        "backup_disk_full",
+        "the data's disk has too little room for a backup. Choose a backup folder on another disk",
+        "数据所在磁盘的空间不足以备份，请把备份文件夹改到另一块磁盘"};
+  }
+}
+
 }  // namespace
 
 std::string make_backup(daily_work const& with) {
@@ -39,6 +60,7 @@ std::string make_backup(daily_work const& with) {
         all.path().string(), foreign.size(), foreign.front());
   }
   all.remove_unfinished();
+  if (with.backups.get().is_default) require_room_beside_data(with.data_folder);
   auto const place = back_up_under_free_name(with, all);
   repository.rotate(with.time.now(), place);
   return place.filename().string();

@@ -127,7 +127,14 @@ std::vector<job> daily_jobs(daily_work with) {
                  .text_zh = "备份数据",
                  .text_en = "Makes and verifies a backup",
                  .work = logged("backup", [with] { return make_backup(with); }),
-                 .schedule = [with] { return with.backups.get().daily_at; }});
+                 .schedule = [with] { return with.backups.get().daily_at; },
+                 // A new installation has nothing to back up yet.
+                 .not_before =
+                     [with] {
+                       return with.backups.get().is_default
+                                  ? with.installed_at + std::chrono::hours{1}
+                                  : instant{};
+                     }});
   out.push_back({.name = "forecasts",
                  .text_zh = "更新收益管理的需求预测",
                  .text_en = "Updates the demand forecasts for bid prices",

@@ -23,6 +23,8 @@ struct daily_work {
   std::function<void(std::filesystem::path const& target, std::filesystem::path const& earlier)>
       back_up;
   std::function<backup_repository()> open_backups;
+  std::filesystem::path data_folder = {};
+  instant installed_at{};
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
   std::function<std::string()> delete_expired;
@@ -31,7 +33,7 @@ struct daily_work {
   std::function<std::string()> issue_credit_notes;
   std::function<std::string()> check_bills;  // of payment providers
   std::function<bool()> has_providers;
-  std::function<std::size_t()> review_delays;  // returns the number of departures
+  std::function<std::size_t()> review_delays;        // returns the number of departures
   std::function<std::string()> rewrite_tables = {};  // empty on SQLite
   std::function<std::string()> archive = {};         // empty in a cluster without --archive
 };

@@ -133,6 +133,7 @@ std::vector<std::byte> encode(contents const& what) {
       put_row(out, row);
     }
   }
+  if (what.shared_row) out.put(*what.shared_row);
   return out.take();
 }
 
@@ -158,6 +159,7 @@ contents decode(std::span<std::byte const> bytes) {
     auto& rows = out.journals[get_path(in)];
     for_count(in, [&] { rows.push_back(get_row(in)); });
   });
+  if (!in.at_end()) out.shared_row = in.get<std::uint64_t>();
   return out;
 }
 

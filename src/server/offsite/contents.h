@@ -32,6 +32,8 @@ struct contents {
   std::vector<digest256> row_chunks{};
   std::map<std::string, sql::page_changes> databases{};
   std::map<std::string, std::vector<journal::row>> journals{};  // by path of journal.db
+  // Of a change: the last row of the sales journal that its run shares with the runs before.
+  std::optional<std::uint64_t> shared_row{};
 
   std::vector<digest256> chunks() const;  // all that it refers to
 };

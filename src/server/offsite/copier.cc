@@ -9,6 +9,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/failure.h"
 #include "platform/db/remove_with_wal.h"
 #include "platform/journal/archiving.h"
 #include "server/storage/catalogue.h"
@@ -33,6 +34,16 @@ void for_row_batches(journal::log& log, journal::row_range range, auto const& vi
   }
 }
 
+// Its changes' names sort after those of all runs so far, also of one that has no base.
+run_id next_run(std::span<base_name const> bases, run_id last) {
+  constexpr auto kFirstToken = std::uint64_t{1'000'000'000'000'000'000};  // all have 19 digits
+  auto const step = 1 + system_rng{}.next_u64() % (std::uint64_t{1} << 32U);
+  auto const number = std::max(last.number, bases.empty() ? 1 : bases.back().run.number + 1);
+  if (number > last.number) return {number, kFirstToken + step};
+  auto const has_room = last.token >= kFirstToken && last.token < 2 * kFirstToken;
+  return has_room ? run_id{number, last.token + step} : run_id{number + 1, kFirstToken + step};
+}
+
 }  // namespace
 
 copier::copier(source& from,
@@ -45,12 +56,21 @@ copier::copier(source& from,
       time_{time},
       on_copied_{std::move(on_copied)},
       claim_{read_claim(from.folder)} {
+  if (from_.has_lost_files()) throw std::runtime_error{"the data folder has lost files"};
   auto const bases = own_bases();
-  // Anew for each run, so that the original notices when a clone of its folder has taken over.
+  auto const is_taken = claim_.is == writer_claim::status::taken;
+  auto const known = claim_.position.value_or(copy_position{});
+  last_ = known.last;
+  if (is_taken || !claim_.position) {
+    last_ = std::max(last_, to.last_change());
+  } else {
+    confirm_claim();
+  }
+  run_ = next_run(bases, std::exchange(last_, {}).run);
+  first_shared_row_ = confirmed_row_ = shared_row_ = known.shared_row;
+  position_.emplace(from.folder).write({{run_}, shared_row_});
   claim_repository(from.folder, bases);
   claim_ = read_claim(from.folder);
-  run_ = {.number = bases.empty() ? 1 : bases.back().run.number + 1,
-          .token = system_rng{}.next_u64()};
   try {
     if (!bases.empty()) archives_ = decode(to.read(to_text(bases.back()))).snapshots;
   } catch (std::runtime_error const& e) {
@@ -67,22 +87,70 @@ copier::~copier() {
 }
 
 std::vector<base_name> copier::own_bases() const {
-  if (!claim_.is_held()) claim_.refuse();
+  if (claim_.standby()) claim_.refuse();
   auto bases = to.bases();
   claim_.require_installation(bases);
-  if (claim_.is_overtaken_in(bases)) {
+  if (claim_.is != writer_claim::status::taken && claim_.is_overtaken_in(bases)) {
     to.read(to_text(bases.back()));  // only a holder of the recovery key may stop the sales
-    try {
-      record_loss(from_.folder, claim_);
-    } catch (std::system_error const& e) {
-      spdlog::error("off-site copy: a restart will not know of the takeover: {}", e.what());
-    }
-    claim_.refuse();
+    lose_claim();
   }
   if (run_.number != 0 && !bases.empty() && bases.back().run > run_) {
     throw std::runtime_error{"an interrupted upload has arrived late, so a new run begins"};
   }
   return bases;
+}
+
+void copier::confirm_claim() {
+  auto const later = to.changes_after(last_);
+  auto const own = std::exchange(unconfirmed_, {});
+  if (later.empty()) {
+    confirmed_row_ = shared_row_;
+    return;
+  }
+  to.read(to_text(later.front()));  // as in own_bases()
+  // A snapshot of the machine's memory has resumed, and used the numbers of the true history.
+  if (later.front().run == run_) {
+    for (auto const& each : own) {
+      to.store.remove(to_text(each));
+    }
+    if (!own.empty()) {
+      shared_row_ = confirmed_row_;
+      record_position({run_, own.front().number - 1});
+    }
+  }
+  lose_claim();
+}
+
+void copier::lose_claim() const {
+  try {
+    record_loss(from_.folder, claim_);
+  } catch (std::system_error const& e) {
+    spdlog::error("off-site copy: a restart will not know of the takeover: {}", e.what());
+  }
+  claim_.refuse();
+}
+
+// A failure must not stop the uploads. The next start then takes this folder for an older one.
+void copier::record_position(change_name const& last) {
+  try {
+    position_->write({last, shared_row_});
+  } catch (std::system_error const& e) {
+    report_failure("recording the position of the off-site copy", e);
+  }
+}
+
+bool copier::has_new_sales() const {
+  return from_.journals.at("journal.db")->end().seq != copied_rows_.at("journal.db");
+}
+
+void copier::write_heartbeat() {
+  copy_changes(true);
+}
+
+void copier::finish() {
+  is_finishing_ = true;
+  copy_changes(true);
+  record_position(last_);
 }
 
 void copier::copy_changes() {
@@ -95,12 +163,12 @@ void copier::copy_changes_if_due() {
 
 // The files are those of the cut only if they are the same before and after it.
 void copier::copy_changes(bool must_write) {
-  auto const has_new_files = upload_changed_files(from_.plain_files());
+  auto const has_new_files = upload_changed_files(from_.plain_files(versions_));
   cut_at_ = time_.now();
   auto cut = from_.cut();
   if (must_write || has_new_files || !last_.is_point || !cut.databases.empty() ||
       cut.journal_ends != copied_rows_) {
-    auto const is_point = cut.is_consistent && from_.plain_files() == versions_;
+    auto const is_point = cut.is_consistent && from_.plain_files(versions_) == versions_;
     upload(std::move(cut), has_new_files, cut_at_, is_point);
   }
   if (base_ && last_.is_point) on_copied_(cut_at_);
@@ -114,6 +182,8 @@ bool copier::upload_changed_files(file_versions const& now) {
     auto const is_same =
         known != versions_.end() && known->second == version && files_.contains(name);
     auto stored = is_same ? files_.at(name) : chunks.write_file(from_.folder / name, [] {});
+    if (!stored && files_.contains(name) && from_.plain_files(now).contains(name))
+      stored = files_.at(name);
     if (stored) files[name] = *std::move(stored);
   }
   versions_ = now;
@@ -124,9 +194,17 @@ void copier::upload(source_cut cut, bool has_new_files, instant at, bool is_poin
   auto part = contents{.files = has_new_files ? std::optional{files_} : std::nullopt};
   auto bytes = std::size_t{0};
   auto const write = [&](bool is_last) {
-    last_ = {run_, last_.number + 1, at, is_last && is_point, part.files.has_value()};
+    last_ = {run_,
+             last_.number + 1,
+             at,
+             is_last && is_point,
+             part.files.has_value(),
+             is_last && is_point && is_finishing_};
+    part.shared_row = first_shared_row_;
+    record_position(last_);
     to.write(to_text(last_), encode(std::exchange(part, {})));
     since_base_.push_back(last_);
+    if (unconfirmed_.size() < kChangesPerBaseMax) unconfirmed_.push_back(last_);
     bytes = 0;
   };
   for (auto& [name, changes] : cut.databases) {
@@ -149,9 +227,11 @@ void copier::upload(source_cut cut, bool has_new_files, instant at, bool is_poin
     });
   }
   write(true);
+  if (base_) shared_row_ = copied_rows_.at("journal.db");
 }
 
 bool copier::is_base_due() const {
+  if (base_ && from_.has_lost_files()) return false;
   return !base_ || is_damaged_ || since_base_.size() >= kChangesPerBaseMax ||
          (last_.number > base_->ready && time_.now() >= base_->at + std::chrono::days{1});
 }
@@ -179,6 +259,7 @@ void copier::write_base() {
     if (tries == kTries) throw std::runtime_error{"the data folder's files keep changing"};
     copy_changes(true);
   }
+  if (from_.has_lost_files()) throw std::runtime_error{"the data folder has lost files"};
   auto const name = base_name{run_,
                               after,
                               last_.number,
@@ -188,6 +269,8 @@ void copier::write_base() {
                               claim_.writers.front()};
   to.write(to_text(name), encode(base));
   base_ = name;
+  shared_row_ = copied_rows_.at("journal.db");
+  record_position(last_);
   base_chunks_ = base.chunks();
   is_damaged_ = false;
   on_copied_(last_.at);
@@ -246,7 +329,9 @@ std::vector<std::string> copier::needed_objects() const {
 
 void copier::replace(std::string const& bad_name) {
   if (auto const id = parse_chunk_name(bad_name)) chunks.forget(*id);
-  versions_.clear();
+  for (auto& [name, version] : versions_) {
+    version = {};
+  }
   is_damaged_ = true;
 }
 

@@ -31,12 +31,20 @@ class copier {
   void copy_changes();
   // For long work to call between its steps.
   void copy_changes_if_due();
+  // Uploads a change in any case, by which every other copy of this folder is behind.
+  void write_heartbeat();
+  // The same, with the word that this server has stopped.
+  void finish();
+  instant last_upload_at() const { return last_.at; }
+  bool has_new_sales() const;
 
   bool is_base_due() const;
   void write_base();
 
   // The repository's bases. Throws claim_lost if another server has taken it over.
   std::vector<base_name> own_bases() const;
+  // Throws claim_lost if it has any change that this run has not written. One request.
+  void confirm_claim();
   // The objects that a restore of the newest moment reads.
   std::vector<std::string> needed_objects() const;
   // Uploads a chunk again, if the source still has it, with the next base. That is due at once.
@@ -54,12 +62,20 @@ class copier {
   void add_journal(contents& base, std::string const& name, journal::archived_log&);
   void add_database(contents& base, std::string const& name);
   void copy_changes(bool must_write);
+  void record_position(change_name const&);
+  [[noreturn]] void lose_claim() const;
 
   source& from_;
   clock const& time_;
   std::function<void(instant)> on_copied_;
   writer_claim claim_;
+  std::optional<position_file> position_;
   run_id run_;
+  std::uint64_t first_shared_row_ = 0;
+  std::uint64_t shared_row_ = 0;
+  std::vector<change_name> unconfirmed_;  // uploaded since the claim was last confirmed
+  std::uint64_t confirmed_row_ = 0;       // `shared_row_` before these
+  bool is_finishing_ = false;
 
   file_versions versions_;
   file_set files_;

@@ -7,7 +7,6 @@
 #include <map>
 #include <memory>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include <sys/stat.h>
@@ -20,19 +19,6 @@
 namespace chepiao::app::offsite {
 namespace {
 
-// S3 asks its clients to repeat a share of their calls, and a restore makes thousands.
-std::vector<std::byte> read_with_retries(repository const& from, std::string const& name) {
-  constexpr auto kRetries = 3;
-  for (auto retry = 0;; ++retry) {
-    try {
-      return from.read(name);
-    } catch (store_unavailable const&) {
-      if (retry == kRetries) throw;
-      std::this_thread::sleep_for(seconds{retry});
-    }
-  }
-}
-
 // Visits objects in order, while the next ones are fetched.
 void read_ahead(repository const& from, std::vector<std::string> const& names, auto const& visit) {
   constexpr auto kAtOnce = std::size_t{12};
@@ -40,7 +26,7 @@ void read_ahead(repository const& from, std::vector<std::string> const& names, a
   for (auto next = names.begin(); next != names.end() || !fetching.empty(); fetching.pop_front()) {
     for (; next != names.end() && fetching.size() < kAtOnce; ++next) {
       fetching.push_back(
-          std::async(std::launch::async, [&from, next] { return read_with_retries(from, *next); }));
+          std::async(std::launch::async, [&from, next] { return from.read(*next); }));
     }
     visit(fetching.front().get());
   }

@@ -1,5 +1,6 @@
 #include "server/offsite/folder_store.h"
 
+#include <algorithm>
 #include <future>
 #include <system_error>
 #include <vector>
@@ -104,6 +105,17 @@ void folder_store::list(std::string const& folder, name_visitor const& visit) {
   for (auto const& name : names) {
     visit(name);
   }
+}
+
+std::vector<std::string> folder_store::names_after(std::string const& folder,
+                                                   std::string const& name) {
+  auto out = std::vector<std::string>{};
+  list(folder, [&](std::string const& each) {
+    if (each > name) out.push_back(each);
+  });
+  std::ranges::sort(out);
+  out.resize(std::min(out.size(), kNamesPerPage));
+  return out;
 }
 
 }  // namespace chepiao::app::offsite

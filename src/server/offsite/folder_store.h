@@ -31,6 +31,7 @@ class folder_store final : public object_store {
   std::optional<std::string> get(std::string const& name) override;
   void remove(std::string const& name) override;
   void list(std::string const& folder, name_visitor const&) override;
+  std::vector<std::string> names_after(std::string const& folder, std::string const& name) override;
 
  private:
   auto run(seconds timeout, auto work) const;

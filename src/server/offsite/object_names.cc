@@ -37,8 +37,13 @@ std::string to_text(base_name const& of) {
 }
 
 std::string to_text(change_name const& of) {
-  return fmt::format("{}{:010}-{}-{:d}-{:d}", changes_folder(of.run), of.number,
-                     of.at.time_since_epoch().count(), of.is_point, of.has_files);
+  return fmt::format("{}{:010}-{}-{}-{:d}", changes_folder(of.run), of.number,
+                     of.at.time_since_epoch().count(), of.is_last ? 2 : int{of.is_point},
+                     of.has_files);
+}
+
+std::string text_after(change_name const& of) {
+  return fmt::format("{}{:010}.", changes_folder(of.run), of.number);
 }
 
 std::string chunk_name(digest256 const& id) {
@@ -62,8 +67,8 @@ std::optional<base_name> parse_base_name(std::string_view name) {
 
 std::optional<change_name> parse_change_name(std::string_view name) {
   auto const [run, token, number, at, is_point, has_files] = numbers_in_name<6>(name);
-  auto const out =
-      change_name{{run, token}, number, instant_in_name(at), is_point != 0, has_files != 0};
+  auto const out = change_name{{run, token},  number,         instant_in_name(at),
+                               is_point != 0, has_files != 0, is_point == 2};
   return to_text(out) == name ? std::optional{out} : std::nullopt;
 }
 

@@ -45,12 +45,15 @@ struct change_name {
   instant at{};
   bool is_point = false;  // with it, all stores are consistent
   bool has_files = false;
+  bool is_last = false;  // the server has stopped
 
   friend auto operator<=>(change_name const&, change_name const&) = default;
 };
 
 std::string to_text(base_name const&);
 std::string to_text(change_name const&);
+// A text that sorts after this change's name, and before those of all later changes.
+std::string text_after(change_name const&);
 std::string chunk_name(digest256 const&);
 std::string changes_folder(run_id);
 std::string changes_folder(std::uint64_t run_number);  // of all runs with this number

@@ -59,4 +59,26 @@ std::vector<change_name> repository::changes_in(std::string const& folder) const
   return out;
 }
 
+std::vector<change_name> repository::changes_after(change_name const& known) const {
+  auto out = std::vector<change_name>{};
+  for (auto after = text_after(known); out.empty();) {
+    auto const names = store.names_after(kChanges, after);
+    if (names.empty()) break;
+    for (auto const& name : names) {
+      if (auto const change = parse_change_name(name)) out.push_back(*change);
+    }
+    after = names.back();
+  }
+  return out;
+}
+
+change_name repository::last_change() const {
+  auto const all = bases();
+  auto out = all.empty() ? change_name{} : change_name{all.back().run, all.back().ready - 1};
+  for (auto page = changes_after(out); !page.empty(); page = changes_after(out)) {
+    out = page.back();
+  }
+  return out;
+}
+
 }  // namespace chepiao::app::offsite

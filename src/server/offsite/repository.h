@@ -41,6 +41,10 @@ class repository {
   // In ascending order. Throws storage_error if one has another key.
   std::vector<base_name> bases() const;
   std::vector<change_name> changes_in(std::string const& folder) const;
+  // The next of those that come later, in any run; none only if there are none.
+  std::vector<change_name> changes_after(change_name const&) const;
+  // The last of all. One without a number if there is none.
+  change_name last_change() const;
 
   object_store& store;
 

@@ -8,11 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "platform/base/io.h"
 #include "server/offsite/contents.h"
 #include "server/offsite/folder_builder.h"
-#include "server/storage/data_folder.h"
 #include "server/storage/storage_error.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app::offsite {
 namespace {
@@ -69,12 +68,18 @@ class route_finder {
         return;
       }
     }
-    auto const list =
-        std::find_if(route.objects.rbegin(), route.objects.rend(), [](auto const& name) {
-          auto const change = parse_change_name(name);
-          return !change || change->has_files;
-        });
-    bad_.insert(std::ranges::count(base.chunks(), *id) > 0 ? route.objects.front() : *list);
+    if (std::ranges::count(base.chunks(), *id) > 0) {
+      bad_.insert(route.objects.front());
+    } else {
+      avoid_files_of(route);
+    }
+  }
+
+  void avoid_files_of(restore_route const& route) {
+    bad_.insert(*std::find_if(route.objects.rbegin(), route.objects.rend(), [](auto const& name) {
+      auto const change = parse_change_name(name);
+      return !change || change->has_files;
+    }));
   }
 
   std::vector<base_name> const& bases() const { return bases_; }
@@ -152,13 +157,12 @@ restored_copy restore_copy(repository const& from,
   auto finder = route_finder{from, until.value_or(instant::max())};
   auto const wanted = finder.wanted();
   if (!wanted) refuse_without_moment(finder.bases());
-  create_private_folder(folder);
   auto const before = entries_of(folder);
   auto fault = std::string{"an object is missing, or was never uploaded"};
   while (auto const route = finder.best()) {
     try {
-      system_io{}.write_atomic(folder / kUnfinishedRestore, {});
       build_folder(from, route->objects, finder.omitted_files(), folder);
+      require_sound_copy(folder, folder);
       auto const is_whole = route->last.run == wanted->run && route->last.number == wanted->number;
       return {.until = route->last.at,
               .shortfall = is_whole ? ""
@@ -168,6 +172,10 @@ restored_copy restore_copy(repository const& from,
       remove_restored_files(folder, before);
       fault = e.what();
       finder.avoid(*route, e.name);
+    } catch (incomplete_folder const&) {  // release 0.4.0 copied the loss of files too
+      remove_restored_files(folder, before);
+      fault = "the server had lost files";
+      finder.avoid_files_of(*route);
     } catch (...) {
       remove_restored_files(folder, before);
       throw;

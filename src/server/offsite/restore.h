@@ -14,10 +14,9 @@ struct restored_copy {
   std::string shortfall{};
 };
 
-// Fills a new or empty folder with the last moment that can be restored, up to `until`. It goes
-// around bad objects where it can, and writes nothing to the repository. A failure leaves the
-// folder as it was, and a success with kUnfinishedRestore in it. Throws storage_error, and what the
-// store throws.
+// Fills a folder with the last complete moment that can be restored, up to `until`. It goes around
+// bad objects where it can, and writes nothing to the repository. A failure leaves the folder as it
+// was. Throws storage_error, and what the store throws.
 restored_copy restore_copy(repository const&,
                            std::filesystem::path const& folder,
                            std::optional<instant> until);

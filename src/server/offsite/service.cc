@@ -9,23 +9,30 @@
 #include <pthread.h>
 #include <spdlog/spdlog.h>
 
+#include "platform/base/failure.h"
 #include "platform/runtime/backoff.h"
 #include "server/offsite/copier.h"
 #include "server/offsite/folder_store.h"
 #include "server/offsite/upkeep.h"
+#include "server/storage/restore_record.h"
+#include "server/storage/same_disk.h"
 
 namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kCheckInterval = std::chrono::hours{1};
-constexpr auto kWriterCheckInterval = seconds{15};
+// Lists cost money, and some services cap them. An idle server is checked before it uploads a sale.
+constexpr auto kBusyClaimInterval = seconds{15};
+constexpr auto kIdleClaimInterval = std::chrono::minutes{2};
+constexpr auto kHeartbeatInterval = std::chrono::minutes{1};
+constexpr auto kHandoverPoll = seconds{5};
+constexpr auto kFirstAnswerTimeout = seconds{3};
 constexpr auto kStoreRetries = backoff_schedule{seconds{1}, seconds{2}, seconds{5}, seconds{10}};
 constexpr auto kRunRetries = backoff_schedule::exponential(seconds{1}, 4, std::chrono::minutes{5});
 
 }  // namespace
 
-// Repeats uploads and lists until they succeed or the worker stops, so that an outage does not end
-// a run.
+// Repeats uploads until they succeed or the worker stops, so that an outage does not end a run.
 class service::patient_store final : public object_store {
  public:
   patient_store(std::unique_ptr<object_store> inner, service& owner, worker& thread)
@@ -36,7 +43,7 @@ class service::patient_store final : public object_store {
     auto const lock = std::lock_guard{owner_.mutex_};
     owner_.status_.uploaded_bytes += bytes.size();
   }
-  // Only the upkeep reads and deletes, and one bad object must not hold up the uploads.
+  // A bad object, or a service that refuses these, must not hold up the uploads.
   std::optional<std::string> get(std::string const& name) override {
     require_running();
     return inner_->get(name);
@@ -45,9 +52,17 @@ class service::patient_store final : public object_store {
     require_running();
     inner_->remove(name);
   }
-  // A repeat may visit a name twice.
   void list(std::string const& folder, name_visitor const& visit) override {
-    repeat([&] { inner_->list(folder, visit); });
+    require_running();
+    inner_->list(folder, visit);
+  }
+  std::vector<std::string> names_after(std::string const& folder,
+                                       std::string const& name) override {
+    require_running();
+    return inner_->names_after(folder, name);
+  }
+  std::optional<std::string> purge(name_filter const& is_expired) override {
+    return inner_->purge(is_expired);
   }
 
  private:
@@ -106,9 +121,9 @@ void service::succeed() {
   if (!std::exchange(status_.error, {}).empty()) spdlog::info("the off-site copy works again");
 }
 
-void service::set_replaced(bool is_replaced) {
-  update([&](copy_status& now) { now.is_replaced = is_replaced; });
-  on_replaced_(is_replaced);
+void service::set_standby(std::optional<standby_reason> why) {
+  update([&](copy_status& now) { now.standby = why; });
+  on_replaced_(why.has_value());
 }
 
 void service::test(destination const& to) {
@@ -124,6 +139,8 @@ void service::test(destination const& to) {
   repo.write(name, {});
   repo.read(name);
   store->remove(name);
+  auto const kept = store->purge([&](std::string const& each) { return each == name; });
+  update([&](copy_status& now) { now.kept_versions = kept.value_or(""); });
   is_check_requested_ = true;
 }
 
@@ -132,31 +149,78 @@ void service::claim(destination const& to) {
     folder_store{*folder}.mark();
   }
   auto const store = open_store(to, client_);
-  claim_repository(from_.folder, repository{*store, to.key}.bases());
+  if (status().standby) return;
+  auto const repo = repository{*store, to.key};
+  auto const bases = repo.bases();
+  auto const claim = read_claim(from_.folder);
+  claim.require_installation(bases);
+  if (claim.is != writer_claim::status::taken) {
+    // The running copier may upload meanwhile, so its position is read after the list.
+    auto const last = repo.last_change();
+    auto const position = read_claim(from_.folder).position;
+    if (claim.is_overtaken_in(bases) ||
+        (position && text_after(last) > text_after(position->last))) {
+      throw storage_error{
+          "offsite_newer",
+          "this place has later data than this server. Restore it, or choose another",
+          "该位置有比本服务器更新的数据；请用它恢复，或另选位置"};
+    }
+    if (claim.standby()) offsite::take_over(from_.folder);  // it sells already, without a copy
+  }
   store->put(kStoreMarker, "Restore this with `chepiao restore`.\n");
 }
 
 void service::use(std::optional<plan> next) {
   end_worker(seconds{0});
   plan_ = std::move(next);
+  auto const* const folder = plan_ ? std::get_if<std::filesystem::path>(&plan_->to.place) : nullptr;
+  auto const is_on_data_disk = folder != nullptr && is_on_same_disk(*folder, from_.folder);
   update([&](copy_status& now) {
-    now = {
-        .is_on = plan_.has_value(), .on_since = time_.now(), .uploaded_bytes = now.uploaded_bytes};
+    now = {.is_on = plan_.has_value(),
+           .on_since = time_.now(),
+           .is_on_data_disk = is_on_data_disk,
+           .uploaded_bytes = now.uploaded_bytes,
+           .kept_versions = now.kept_versions};
   });
-  set_replaced(plan_ && !read_claim(from_.folder).is_held());
+  set_standby(plan_ ? read_claim(from_.folder).standby() : std::nullopt);
   if (is_started_ && plan_) {
-    auto& thread = worker_.emplace();
+    worker_ = std::make_unique<worker>();
+    auto& thread = *worker_;
     thread.done = std::async(std::launch::async, [this, &thread] { work(*plan_, thread); });
   }
+}
+
+void service::take_over() {
+  if (!status().standby) return;
+  end_worker(seconds{0});
+  auto const now = status();
+  auto const is_only_moved = now.unshared.has_writer_stopped && !now.unshared.other_server_at;
+  if (now.standby == standby_reason::behind ||
+      (now.standby == standby_reason::copied && !is_only_moved)) {
+    record_as_restored();
+  }
+  offsite::take_over(from_.folder);
+  spdlog::warn("this server takes the off-site copy over, and sells");
+  use(plan_);
+}
+
+// As after a restore, invoice numbers must jump, and the providers can be asked what is missing.
+void service::record_as_restored() const {
+  auto const shared_row = read_claim(from_.folder).position.value_or(copy_position{}).shared_row;
+  auto& log = *from_.journals.at("journal.db");
+  auto const until = std::min(log.find(shared_row).value_or(log.end()).at, time_.now());
+  write_restore_record(from_.folder, {.restored_to = until, .restored_at = time_.now()});
 }
 
 void service::start() {
   is_started_ = true;
   use(plan_);
+  if (worker_) worker_->first_answer.wait(kFirstAnswerTimeout);
 }
 
 void service::stop() {
   is_started_ = false;
+  if (worker_) worker_->is_server_stopping = true;
   end_worker(seconds{5});
 }
 
@@ -174,64 +238,137 @@ void service::work(plan const& wanted, worker& thread) {
   for (auto failures = std::size_t{0}; !thread.sleep.is_over();) {
     auto const copied_before = status().copied_until;
     try {
-      copy_one_run(wanted, thread);
+      status().standby ? stand_by(wanted, thread) : copy_one_run(wanted, thread);
     } catch (claim_lost const& e) {
+      set_standby(standby_reason::behind);
       fail(e.what());
-      set_replaced(true);
-      return;
     } catch (std::exception const& e) {
       if (thread.sleep.is_over()) {
         spdlog::warn("the off-site copy has ended without the last changes: {}", e.what());
         return;
       }
-      fail(e.what());
+      if (status().standby) {
+        report_failure("comparing this server with its off-site copy", e);
+      } else {
+        fail(e.what());
+      }
+      thread.first_answer.stop();
       failures = status().copied_until == copied_before ? failures + 1 : 0;
-      thread.sleep.wait(kRunRetries.delay(failures));
+      auto const is_outage = dynamic_cast<store_unavailable const*>(&e) != nullptr;
+      thread.sleep.wait(is_outage ? kStoreRetries.delay(failures) : kRunRetries.delay(failures));
     }
   }
 }
 
+// Returns when the writer has handed over, or the worker stops.
+void service::stand_by(plan const& wanted, worker& thread) {
+  auto const claim = read_claim(from_.folder);
+  try {  // before the storage is asked, since an outage must not hide why nothing is sold
+    claim.refuse();
+  } catch (claim_lost const& e) {
+    fail(e.what());
+  }
+  auto const store = open_store(wanted.to, client_, thread.abort.get_token());
+  auto const repo = repository{*store, wanted.to.key};
+  auto& log = *from_.journals.at("journal.db");
+  auto search = divergence_search{repo, log, claim.position};
+  auto const is_waiting = claim.standby() == standby_reason::restored;
+  for (auto polls = 0;; ++polls) {
+    auto const found = search.update();
+    if (found.sales.size() != status().unshared.sales.size()) {
+      spdlog::warn("this server and the off-site copy differ in these sales:\n{}", describe(found));
+    }
+    update([&](copy_status& now) { now.unshared = found; });
+    if (is_waiting && found.has_writer_stopped && found.sales.empty()) {
+      offsite::take_over(from_.folder);
+      spdlog::info("the old server has stopped, so this one takes the off-site copy over");
+      update([&](copy_status& now) {
+        now.error.clear();
+        now.on_since = time_.now();
+      });
+      return set_standby(std::nullopt);
+    }
+    thread.first_answer.stop();
+    // Somebody is likely to be watching for the first ten minutes.
+    if (!thread.sleep.wait(polls < 120 ? milliseconds{kHandoverPoll} : kIdleClaimInterval)) return;
+  }
+}
+
+// What this server has sold since it took over is no loss.
+void service::report_abandoned(repository const& repo, writer_claim const& claim) {
+  auto& log = *from_.journals.at("journal.db");
+  auto found = divergence_search{repo, log, claim.position}.update();
+  std::erase_if(found.sales, [](unshared_sale const& each) { return each.is_here; });
+  if (found.sales.empty() && !found.is_truncated) return;
+  auto const text = fmt::format(
+      "\nTaken over at {}. The off-site copy had these sales, which this server lacks:\n{}"
+      "`chepiao check-restore` lists the payments, also those that never reached the copy.\n",
+      to_rfc3339_utc(time_.now()), describe(found));
+  spdlog::warn("{}", text);
+  append_to_restore_report(from_.folder, text);
+  update([&](copy_status& now) { now.unshared = found; });
+}
+
 void service::copy_one_run(plan const& wanted, worker& thread) {
-  // Before the storage is asked, since an outage must not hide why nothing is sold.
-  if (auto const claim = read_claim(from_.folder); !claim.is_held()) claim.refuse();
   auto store =
       patient_store{open_store(wanted.to, client_, thread.abort.get_token()), *this, thread};
   auto repo = repository{store, wanted.to.key};
+  if (auto const claim = read_claim(from_.folder); claim.is == writer_claim::status::taken) {
+    claim.require_installation(repo.bases());
+    report_abandoned(repo, claim);
+  }
   auto const on_copied = [this](instant until) {
     update([&](copy_status& now) { now.copied_until = until; });
     succeed();
   };
   auto writer = copier{from_, repo, time_, on_copied};
+  thread.first_answer.stop();
+  // An upkeep that the storage refuses waits for its next turn, and the uploads go on.
+  auto const attempt = [&](char const* doing, auto const& work) {
+    try {
+      work();
+    } catch (store_unavailable const& e) {
+      if (thread.sleep.is_over()) throw;
+      report_failure(doing, e);
+    }
+  };
+  auto const has_elapsed = [this](milliseconds period, instant since) {
+    return std::chrono::abs(time_.now() - since) >= period;
+  };
   auto check = repository_check{};
-  auto check_at = instant{};
+  auto checked_at = instant{};
   auto confirmed_at = time_.now();
   do {
     if (writer.is_base_due()) {
       writer.write_base();
-      try {
-        prune(writer, wanted.days_kept, time_);
-      } catch (store_unavailable const& e) {
-        if (thread.sleep.is_over()) throw;
-        spdlog::warn("old objects stay in the off-site copy until its next base: {}", e.what());
-      }
+      attempt("deleting old objects of the off-site copy", [&] {
+        if (auto const kept = prune(writer, wanted.days_kept, time_)) {
+          update([&](copy_status& now) { now.kept_versions = *kept; });
+        }
+      });
     }
-    if (time_.now() >= confirmed_at + kWriterCheckInterval) {
-      writer.own_bases();
+    if (has_elapsed(writer.has_new_sales() ? milliseconds{kBusyClaimInterval} : kIdleClaimInterval,
+                    confirmed_at)) {
       confirmed_at = time_.now();
+      attempt("looking for another writer of the off-site copy", [&] { writer.confirm_claim(); });
     }
-    writer.copy_changes();
+    has_elapsed(kHeartbeatInterval, writer.last_upload_at()) ? writer.write_heartbeat()
+                                                             : writer.copy_changes();
     auto const is_requested = is_check_requested_.exchange(false);
     if (is_requested) check.reset();
-    if ((is_requested || time_.now() >= check_at) && !thread.sleep.is_over()) {
-      auto const faults = check.run(writer, time_.now());
-      auto const damage =
-          faults.empty() ? "" : fmt::format("{} (bad objects: {})", faults.front(), faults.size());
-      if (!damage.empty()) spdlog::error("the off-site copy is repaired, because {}", damage);
-      update([&](copy_status& now) { now.damage = damage; });
-      check_at = time_.now() + kCheckInterval;
+    if ((is_requested || has_elapsed(kCheckInterval, checked_at)) && !thread.sleep.is_over()) {
+      checked_at = time_.now();
+      attempt("checking the off-site copy", [&] {
+        auto const faults = check.run(writer, time_.now());
+        auto const damage =
+            faults.empty() ? ""
+                           : fmt::format("{} (bad objects: {})", faults.front(), faults.size());
+        if (!damage.empty()) spdlog::error("the off-site copy is repaired, because {}", damage);
+        update([&](copy_status& now) { now.damage = damage; });
+      });
     }
   } while (thread.sleep.wait(copier::kInterval));
-  writer.copy_changes();
+  thread.is_server_stopping ? writer.finish() : writer.copy_changes();
 }
 
 }  // namespace chepiao::app::offsite

@@ -1,14 +1,18 @@
 #include "server/offsite/source.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
 
+#include <fmt/format.h>
 #include <sys/stat.h>
 
 #include "platform/base/file_descriptor.h"
+#include "platform/base/io.h"
 #include "platform/db/open_database.h"
+#include "platform/text/byte_view.h"
 #include "server/storage/store_list.h"
 #include "server/storage/store_registry.h"
 
@@ -93,7 +97,9 @@ source_cut source::cut() {
   return out;
 }
 
-file_versions source::plain_files() const {
+file_versions source::plain_files(file_versions const& before) const {
+  constexpr auto kVersionBytesMax = 100;
+  if (has_lost_files()) return before;
   auto out = file_versions{};
   auto const lock = lock_catalog_files();
   for (auto const* const name : {kManifestFile, "identity.keyring"}) {
@@ -102,6 +108,17 @@ file_versions source::plain_files() const {
   for (auto const& each : all_stores()) {
     if (!is_stamped(each) && each.kind != store_kind::journal)
       add_file_versions(out, folder, each.name);
+  }
+  auto const current = system_io{}.read(folder / "catalogue/current", kVersionBytesMax);
+  auto const in_force = current ? fmt::format("catalogue/{}/", chars_of(*current)) : "catalogue/";
+  for (auto const& each : before) {
+    auto const is_needed = [&](store_definition const& store) {
+      return store.name == each.first && is_required(store);
+    };
+    if (each.first.starts_with(in_force) || each.first == kManifestFile ||
+        each.first == "identity.keyring" || std::ranges::any_of(all_stores(), is_needed)) {
+      out.insert(each);
+    }
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <deque>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -42,8 +43,9 @@ class source {
   // Throws std::runtime_error if changes were lost.
   source_cut cut();
 
-  // All files but databases, journals, archives and the end of the audit log.
-  file_versions plain_files() const;
+  // All files but databases, journals, archives and the end of the audit log. Those of `before`
+  // that no server could start without stay listed if they have vanished.
+  file_versions plain_files(file_versions const& before) const;
   file_versions archive_files(std::string const& journal) const;
   // Copies a database to a new file. A later cut() has all that the copy has.
   void snapshot(std::string const& database, std::filesystem::path const& target);
@@ -52,6 +54,8 @@ class source {
   std::filesystem::path const folder;
   // By the name of their store; the sales journal is required.
   std::map<std::string, journal::archived_log*> journals;
+  // A folder that has lost a store gets no new base. Its changes still come from the open files.
+  std::function<bool()> has_lost_files = [] { return false; };
 
  private:
   struct captured_database {

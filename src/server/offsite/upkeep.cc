@@ -55,18 +55,19 @@ std::size_t read_back(copier const& writer, std::string const& name) {
 
 }  // namespace
 
-void prune(copier& writer, int days, clock const& time) {
+std::optional<std::string> prune(copier& writer, int days, clock const& time) {
   auto const began = time.now();
   auto& repo = writer.to;
   auto const bases = writer.own_bases();
   // A list that lacks the base just written may lack anything.
-  if (bases.empty() || bases.back().run != writer.run()) return;
+  if (bases.empty() || bases.back().run != writer.run()) return std::nullopt;
   if (writer.lacks_segments()) {
     spdlog::warn("the off-site copy keeps all its days, because the archive is incomplete");
-    return;
+    return std::nullopt;
   }
   auto kept = kept_objects{};
   auto expired = std::vector<std::string>{};
+  auto oldest_kept = began - std::chrono::days{days};
   auto days_seen = std::set<std::chrono::sys_days>{};
   for (auto const& base : bases | std::views::reverse) {
     days_seen.insert(std::chrono::floor<std::chrono::days>(base.at));
@@ -74,17 +75,22 @@ void prune(copier& writer, int days, clock const& time) {
       expired.push_back(to_text(base));
       continue;
     }
+    oldest_kept = std::min(oldest_kept, base.at);
     kept.changes_after[base.run] = base.after;
     kept.add_chunks_of(repo, to_text(base));
     writer.copy_changes_if_due();
   }
+  // A later run without a base is that of a server which is taking over.
+  auto const is_old_change = [&](change_name const& change) {
+    auto const run = kept.changes_after.find(change.run);
+    return change.run <= writer.run() &&
+           (run == kept.changes_after.end() || change.number <= run->second);
+  };
   auto with_files = std::vector<std::string>{};
   list_while_copying(writer, kChanges, [&](std::string const& name) {
     auto const change = parse_change_name(name);
-    // A later run without a base is that of a server which is taking over.
-    if (!change || change->run.number > writer.run().number) return;
-    auto const run = kept.changes_after.find(change->run);
-    if (run == kept.changes_after.end() || change->number <= run->second) {
+    if (!change || change->run > writer.run()) return;
+    if (is_old_change(*change)) {
       if (expired.size() < kDeletionsMax) expired.push_back(name);
     } else if (change->has_files) {
       with_files.push_back(name);
@@ -106,6 +112,17 @@ void prune(copier& writer, int days, clock const& time) {
     repo.store.remove(name);
     writer.copy_changes_if_due();
   }
+  // By the same rules, so that what somebody else has hidden can still be brought back.
+  return repo.store.purge([&](std::string const& name) {
+    writer.copy_changes_if_due();
+    if (auto const base = parse_base_name(name)) return base->at < oldest_kept;
+    if (auto const change = parse_change_name(name))
+      return change->at < oldest_kept && is_old_change(*change);
+    auto const id = name.starts_with(kChunks) ? parse_chunk_name(name) : std::nullopt;
+    return id && kept.is_complete && !kept.chunks.contains(*id) &&
+           !writer.chunks.was_used_since(*id, began) &&
+           days_seen.size() > static_cast<std::size_t>(days);
+  });
 }
 
 std::vector<std::string> repository_check::run(copier& writer, instant now) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,8 +14,9 @@
 namespace chepiao::app::offsite {
 
 // Deletes what is only needed before the newest base's day and `days` more. Days with a base are
-// counted, so a wrong clock or a long pause deletes nothing more.
-void prune(copier&, int days, clock const&);
+// counted, so a wrong clock or a long pause deletes nothing more. Returns why deleted objects stay
+// as hidden versions, if they do.
+std::optional<std::string> prune(copier&, int days, clock const&);
 
 // A check that the newest moment can be restored. Each run looks for all its objects, and reads
 // some that were not read lately.

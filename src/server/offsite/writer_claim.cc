@@ -1,11 +1,14 @@
 #include "server/offsite/writer_claim.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "platform/base/enum_table.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/text/byte_view.h"
@@ -20,8 +23,8 @@ constexpr auto kClaimFile = "offsite.writer";
 constexpr auto kWritersKept = std::size_t{8};
 
 void write_claim(std::filesystem::path const& data_folder, writer_claim const& claim) {
-  auto const text =
-      fmt::format("{:d} {} {}", claim.is_lost, claim.replaces, fmt::join(claim.writers, " "));
+  auto const text = fmt::format("{} {} {}", std::to_underlying(claim.is), claim.replaces,
+                                fmt::join(claim.writers, " "));
   system_io{}.write_atomic(data_folder / kClaimFile, bytes_of(text));
 }
 
@@ -42,20 +45,52 @@ bool writer_claim::is_overtaken_in(std::span<base_name const> bases) const {
          std::ranges::count(writers, bases.back().writer) == 0;
 }
 
+std::string_view name_of(standby_reason why) {
+  constexpr auto kNames =
+      std::to_array<std::string_view>({"behind", "copied", "from_backup", "restored"});
+  return enum_entry(kNames, why);
+}
+
+std::optional<standby_reason> writer_claim::standby() const {
+  if (is_copy) return standby_reason::copied;
+  if (is == status::lost) return standby_reason::behind;
+  if (is == status::waiting) return standby_reason::restored;
+  if (is == status::held && writers.empty()) return standby_reason::from_backup;
+  return std::nullopt;
+}
+
 void writer_claim::refuse() const {
-  if (writers.empty()) {
-    throw claim_lost{"offsite_unclaimed",
-                     "this server comes from a backup, and the off-site copy may hold later sales. "
-                     "Restore that instead, or save these settings again to replace it",
-                     "本服务器由备份恢复，异地副本中可能有更新的销售记录；请改用异地副本恢复，或重"
-                     "新保存本设置以取代它"};
+  constexpr auto kTakeOver = " To sell here, take over under Go live, or with `chepiao take-over`";
+  auto const refuse_as = [&](char const* code, std::string const& en, std::string const& zh) {
+    throw claim_lost{code, en + kTakeOver,
+                     zh + "如需改由本服务器售票，请在“上线准备”中接管，或运行 chepiao take-over"};
+  };
+  switch (standby().value_or(standby_reason::behind)) {
+    case standby_reason::behind:
+      refuse_as("offsite_replaced",
+                "the off-site copy has later data than this server: another one has taken over, or "
+                "this is an older snapshot. Unless another server sells, restore that copy.",
+                "异地副本中有比本服务器更新的数据：已有另一台服务器接管，或本机是较早的快照。如果没"
+                "有其他服务器在售票，请用该副本恢复。");
+      break;
+    case standby_reason::copied:
+      refuse_as("offsite_copied", "this data folder is a copy, and its original may be selling.",
+                "本数据目录是复制而来的，原服务器可能仍在售票。");
+      break;
+    case standby_reason::from_backup:
+      refuse_as("offsite_unclaimed",
+                "this server comes from a backup, and the off-site copy may hold later sales. "
+                "Restore that instead.",
+                "本服务器由备份恢复，异地副本中可能有更新的销售记录，请改用异地副本恢复。");
+      break;
+    case standby_reason::restored:
+      refuse_as("offsite_waiting",
+                "this server was restored, and the old one may still be selling. Stop it, or make "
+                "sure that it is gone.",
+                "本服务器由异地副本恢复，旧服务器可能仍在售票。请将其停止，或确认它已不存在。");
+      break;
   }
-  throw claim_lost{
-      "offsite_replaced",
-      "another server has taken this off-site copy over. Check this one's last sales, "
-      "which the other lacks. To sell here instead, stop the other, and save these settings again",
-      "另一台服务器已接管该异地副本；请核对本服务器最后售出的车票，另一台上没有这些记录。如需改由本"
-      "服务器售票，请先停止另一台，再重新保存本设置"};
+  std::unreachable();
 }
 
 writer_claim read_claim(std::filesystem::path const& data_folder) {
@@ -66,10 +101,14 @@ writer_claim read_claim(std::filesystem::path const& data_folder) {
   auto out = writer_claim{};
   out.installation =
       static_cast<std::uint64_t>(read_manifest(data_folder).value_or(store_manifest{}).folder_id);
-  out.is_lost = next() == 1;
+  out.is = static_cast<writer_claim::status>(next());
   out.replaces = next();
   for (auto writer = next(); writer != 0; writer = next()) {
     out.writers.push_back(writer);
+  }
+  if (auto const stored = position_file::read(data_folder)) {
+    out.position = stored->position;
+    out.is_copy = stored->is_copy;
   }
   return out;
 }
@@ -80,13 +119,25 @@ void claim_repository(std::filesystem::path const& data_folder, std::span<base_n
   claim.writers.insert(claim.writers.begin(), system_rng{}.next_u64() | 1U);
   claim.writers.resize(std::min(claim.writers.size(), kWritersKept));
   claim.replaces = bases.empty() ? 0 : bases.back().run.number;
-  claim.is_lost = false;
+  claim.is = writer_claim::status::held;
   write_claim(data_folder, claim);
+}
+
+void await_handover(std::filesystem::path const& data_folder, copy_position const& position) {
+  position_file{data_folder}.write(position);
+  write_claim(data_folder, {.is = writer_claim::status::waiting, .writers = {}});
+}
+
+void take_over(std::filesystem::path const& data_folder) {
+  auto claim = read_claim(data_folder);
+  claim.is = writer_claim::status::taken;
+  write_claim(data_folder, claim);
+  if (claim.position) position_file{data_folder}.write(*claim.position);
 }
 
 void record_loss(std::filesystem::path const& data_folder, writer_claim claim) {
   if (read_claim(data_folder).writers != claim.writers) return;
-  claim.is_lost = true;
+  claim.is = writer_claim::status::lost;
   write_claim(data_folder, claim);
 }
 

@@ -2,7 +2,6 @@
 #include <string_view>
 
 #include "contract/service.h"
-#include "server/common/connection_refusals.h"
 #include "server/common/openapi_text.h"
 #include "server/ops/ops_endpoints.h"
 
@@ -20,7 +19,7 @@ result<http::response> get_leadership(request_context const&) {
 
 result<http::response> get_readiness(request_context const& c) {
   if (!c.sales.ready()) return refuse(refusal_code::stopping);
-  if (c.version.facts.is_replaced.get()) return refuse(refusal_code::server_replaced);
+  if (auto const why = c.version.facts.read_only()) return refuse(*why);
   if (c.sales.figures().storage_full) return refuse(refusal_code::storage_full);
   return plain_text("ready\n");
 }

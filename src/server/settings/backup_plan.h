@@ -14,6 +14,7 @@ struct backup_plan {
   int weeks_kept = 0;
   int months_kept = 0;
   std::optional<seconds> daily_at;  // after the operator's midnight; nothing: only on request
+  bool is_default = false;          // nobody has chosen it, so it must not get in the way
 };
 
 }  // namespace chepiao::app

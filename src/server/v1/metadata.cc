@@ -153,7 +153,7 @@ result<contract::Settings> get_settings(public_context const& c) {
   out.web_sales_end_minutes = limits.web_cut_off / std::chrono::minutes{1};
   out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;
-  out.replaced = facts.is_replaced.get();
+  out.replaced = facts.read_only().has_value();
   out.languages = contract::list_of(offered_languages(), language_code);
   auto& minimums = out.payment_minimums.emplace();
   for (auto const method : c.offered_payments.methods(c.schedule.money)) {

@@ -32,7 +32,7 @@ class alerts_module final : public server_module {
   std::optional<health::finding> reach() const { return reach_.get(); }
   // A second server's heartbeat would hide the death of the one that sells. Any thread.
   bool sends_heartbeat() const {
-    return !env_.config.is_rehearsal && !env_.config.facts.is_replaced.get();
+    return !env_.config.is_rehearsal && !env_.config.facts.read_only();
   }
   // One round of the thread, for callers without timers. Returns the time until the next.
   milliseconds run();

@@ -5,11 +5,14 @@
 #include <system_error>
 #include <utility>
 
+#include "back_office/reports/dashboard_sums.h"
 #include "catalog/timetable/last_timetable_day.h"
 #include "identity/oidc/provider_errors.h"
+#include "platform/db/mount.h"
 #include "platform/text/byte_view.h"
 #include "server/health/data_disk.h"
 #include "server/health/findings.h"
+#include "server/storage/same_disk.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::app {
@@ -67,6 +70,18 @@ maybe_finding check_stuck_payments(server& s) {
   }
   auto const all = s.payments.counter.worries();
   return health::stuck_payments_finding(all.size(), all.empty() ? "" : redacted(all.front().said));
+}
+
+// By the settings alone. A backup or a copy that fails has its own check.
+maybe_finding check_second_copy(server& s) {
+  if (postgres::find_mount(s.config.folder) || s.config.is_rehearsal ||
+      is_staging(s.config.arguments) || !s.back_office.reporting.sums.read(reports::has_revenue)) {
+    return std::nullopt;
+  }
+  auto const copy = s.offsite_copy.status();
+  return health::second_copy_finding(
+      (copy.is_on && !copy.is_on_data_disk) ||
+      !is_on_same_disk(s.connected.backups.get().folder, s.config.folder));
 }
 
 std::vector<health::named_certificate> certificates_in_use(server& s) {
@@ -138,11 +153,14 @@ health::check_list health_checks(server& s) {
        .run = [&s] { return health::disk_finding(health::disk_space(s.config.folder)); }},
       {.name = "damage",
        .label = {"数据文件", "Data files"},
-       .advice = {"请检查磁盘，停止服务器并运行 chepiao verify，然后按手册从备份恢复。",
-                  "Check the disk, stop the server and run chepiao verify. Then see Backup and "
-                  "recovery in the manual."},
+       .advice =
+           {"请检查磁盘，并在停止服务器之前阅读手册中的“备份与恢复”。",
+            "Check the disk. Read Backup and recovery in the manual before you stop the server."},
        .run =
            [&s, time] {
+             if (auto const lost = s.files.lost_files(); !lost.empty()) {
+               return health::lost_files_finding(lost);
+             }
              return health::damage_finding(health::damaged_stores(s.config.folder),
                                            s.jobs.board().list(), time());
            }},
@@ -185,6 +203,15 @@ health::check_list health_checks(server& s) {
                   "Check the backup folder and its disk, then run the backup under Daily jobs."},
        .page = "/jobs",
        .run = [&s, time] { return health::backup_finding(s.jobs.board().list(), time()); }},
+      {.name = "second_copy",
+       .label = {"异盘备份", "Backup on another disk"},
+       .advice = {"这块磁盘一旦损坏，所有订单都会丢失。请在上线准备中开启异地副本，或把备份文件夹改"
+                  "到另一块磁盘。",
+                  "If this disk fails, all orders are lost. Under Go live, turn on the off-site "
+                  "copy, or choose a backup folder on another disk."},
+       .page = "/go-live",
+       .alert_after = std::chrono::minutes{30},  // the owner may be working through Go live
+       .run = [&s] { return check_second_copy(s); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
        .advice = {"请在上线准备的“异地副本”中查看原因和处理办法。",
@@ -202,8 +229,9 @@ health::check_list health_checks(server& s) {
                           why->second};
          }
          if (!copy.is_on) return std::nullopt;
-         return health::offsite_finding(
-             {copy.on_since, copy.copied_until, copy.error, copy.damage, copy.is_replaced}, time());
+         return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage,
+                                         copy.standby.has_value(), copy.unshared.sales.size()},
+                                        time());
        }},
       {.name = "timetable",
        .label = {"时刻表", "Timetable"},
@@ -230,8 +258,8 @@ health::check_list health_checks(server& s) {
       {.name = "passenger_calls",
        .label = {"待电话通知", "Passengers to call"},
        .advice = {"他们的班次有变动，但没有收到邮件或短信。请在“待电话通知”页面逐一联系。",
-                  "Their departure has changed, and no email or text has reached them. Their "
-                  "numbers are under Passengers to call."},
+                  "Their departure has changed, and no email or text has reached them. They "
+                  "are listed under Passengers to call."},
        .page = "/passenger-calls",
        .alert_after = kLastsFor,
        .resolve_after = kStaysAwayFor,

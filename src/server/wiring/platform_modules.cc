@@ -14,7 +14,7 @@ void jobs_module::start() {
                  });
   if (env_.overrides.with_timers) {
     runner_.start([this] {
-      if (is_paused()) {
+      if (is_paused() || env_.config.facts.read_only()) {
         return milliseconds{1000};
       }
       return board_->run_next() ? milliseconds{0} : env_.until(board_->next_due());

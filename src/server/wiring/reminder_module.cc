@@ -88,8 +88,11 @@ void reminder_module::stop() {
 }
 
 void reminder_module::send_if_due() {
-  if (env_.time.now() < next_run_) return;
-  next_run_ = env_.time.now() + seconds{60};
+  constexpr auto kInterval = seconds{60};
+  // The clock may have been corrected.
+  auto const left = next_run_ - env_.time.now();
+  if ((left > seconds{0} && left <= kInterval) || env_.config.facts.read_only()) return;
+  next_run_ = env_.time.now() + kInterval;
   try {
     send_reminders();
   } catch (std::exception const& e) {

@@ -13,7 +13,7 @@
 #include "server/console/maintenance/clock.h"
 #include "server/endpoint/endpoint_table.h"
 #include "server/middleware/middleware_chain.h"
-#include "server/middleware/replacement_gate.h"
+#include "server/middleware/read_only_gate.h"
 #include "server/ops/ops_endpoints.h"
 #include "server/resellers/endpoints.h"
 #include "server/v1/compensation.h"
@@ -261,7 +261,7 @@ std::vector<http::route> api_routes(server& s) {
     auto const& operation = row.operation;
     auto& route = routes.emplace_back(chain.build(std::move(row)));
     route.handle =
-        api::with_replacement_gate(operation, s.config.facts.is_replaced, std::move(route.handle));
+        api::with_read_only_gate(operation, s.config.facts.read_only, std::move(route.handle));
   }
   return routes;
 }

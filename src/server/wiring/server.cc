@@ -14,6 +14,7 @@
 #include "platform/journal/open_journal.h"
 #include "platform/text/hex.h"
 #include "server/agency/top_up_payments.h"
+#include "server/common/connection_refusals.h"
 #include "server/jobs/archive_job.h"
 #include "server/jobs/daily_jobs.h"
 #include "server/jobs/forecast_job.h"
@@ -39,7 +40,7 @@ using module_list = std::initializer_list<server_module*>;
 void log_clock_jump(milliseconds ahead) {
   spdlog::error(
       "the system clock was changed and is now {} ms {} the elapsed time. Sales keep to the "
-      "elapsed time; correct the clock, or restart to follow it",
+      "elapsed time; correct the clock, or confirm it on the dashboard",
       std::abs(ahead.count()), ahead.count() < 0 ? "behind" : "ahead of");
 }
 
@@ -71,8 +72,9 @@ server::server(server_config settings, server_overrides overrides)
       overrides_{std::move(overrides)},
       files_{settings.folder},
       time_{wall_clock_, stopwatch_, log_clock_jump},
+      files{settings.folder},
       catalog{std::move(settings.catalog)},
-      config{std::move(settings)},
+      config{with_own_facts(std::move(settings))},
       env{config,
           overrides_,
           catalog,
@@ -155,9 +157,23 @@ bool server::can_copy_off_site() const {
   return own_journal_ && !postgres::find_mount(config.folder) && !config.is_rehearsal;
 }
 
-void server::set_replaced(bool is_replaced) {
-  sales.writer.suspend(is_replaced);
-  config.facts.is_replaced.set(is_replaced);
+void server::set_standby(bool is_on_standby) {
+  if (is_on_standby_ && !is_on_standby) {  // a take-over may have made the folder a restored one
+    auto const record = read_restore_record(config.folder).value_or(restore_record{});
+    accounts.service.invoices().note_restore(record.restored_at);
+  }
+  is_on_standby_ = is_on_standby;
+}
+
+server_config server::with_own_facts(server_config settings) {
+  settings.facts.read_only = [this] { return read_only(); };
+  return settings;
+}
+
+std::optional<refusal_id> server::read_only() const {
+  if (is_on_standby_) return refusal_code::server_replaced;
+  if (files.current() == folder_watch::state::incomplete) return refusal_code::data_files_lost;
+  return std::nullopt;
 }
 
 server::~server() {
@@ -167,6 +183,11 @@ server::~server() {
 // The journal's listeners are added first, because starting the pipeline replays to them. All later
 // modules submit commands or wait for the replay.
 void server::start() {
+  sales.writer.suspend_while([this]() -> std::optional<refusal_id> {
+    if (read_only()) return refusal_code::stopping;  // which every channel knows
+    if (files.current() == folder_watch::state::full) return refusal_code::storage_full;
+    return std::nullopt;
+  });
   auto const projected = read_model.orders->applied_seq();
   auto const journal_end = journal_.end().seq;
   sales.writer.add_listener(read_model.projection, projected);
@@ -199,7 +220,10 @@ void server::start() {
   if (auto* const service = agencies.service()) {
     offsite_source_.journals["agency/journal.db"] = &service->task_journal();
   }
+  if (own_journal_ && !postgres::find_mount(config.folder)) files.start();
+  offsite_source_.has_lost_files = [this] { return !files.lost_files().empty(); };
   offsite_copy.start();
+  clock_check_.start();
   alerts.start();
 }
 
@@ -208,6 +232,7 @@ void server::start() {
 // `agencies` and the read model.
 void server::stop() {
   alerts.stop();
+  clock_check_.stop();
   connected.stop();
   events.stop();
   erasures.stop();
@@ -329,6 +354,10 @@ std::vector<job> server::list_daily_jobs() {
        .backups = connected.backups,
        .back_up = [this](auto const& target, auto const& earlier) { backup_to(target, earlier); },
        .open_backups = [this] { return open_backups(); },
+       .data_folder = config.folder,
+       .installed_at = own_journal_ && own_journal_->before_table().seq == 0
+                           ? journal_.find(1).value().at
+                           : instant{},
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },

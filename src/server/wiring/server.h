@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -17,6 +18,7 @@
 #include "server/middleware/request_metrics.h"
 #include "server/storage/backup_repository.h"
 #include "server/storage/file_mirror.h"
+#include "server/storage/folder_watch.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/alerts_module.h"
 #include "server/wiring/api_module.h"
@@ -71,7 +73,9 @@ class server {
  private:
   void start();
   bool can_copy_off_site() const;
-  void set_replaced(bool);
+  void set_standby(bool);
+  server_config with_own_facts(server_config);
+  std::optional<refusal_id> read_only() const;
   void copy_to(std::filesystem::path const& folder, std::filesystem::path const& earlier);
   std::function<std::string()> archive_job();
   std::vector<job> list_daily_jobs();
@@ -83,8 +87,10 @@ class server {
   system_stopwatch stopwatch_;
   guarded_clock time_;
   system_rng random_;
+  std::atomic<bool> is_on_standby_ = false;
 
  public:
+  folder_watch files;  // a cluster's node does not start it
   live_catalog catalog;
   country_in_force const country{catalog};
   server_config const config;
@@ -98,7 +104,7 @@ class server {
   std::unique_ptr<journal::archived_log> const own_journal_;  // null if overridden
   journal::log& journal_;
   offsite::source offsite_source_{config.folder};
-  clock_check const clock_check_{env, time_, journal_.end()};
+  clock_check clock_check_{env, time_, journal_.end()};
 
  public:
   // Opened in this order, destroyed in reverse. Each uses only those above it.
@@ -121,7 +127,7 @@ class server {
   sign_in_module sign_in;
   payments_module payments;
   offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time,
-                                [this](bool is_replaced) { set_replaced(is_replaced); }};
+                                [this](bool is_on_standby) { set_standby(is_on_standby); }};
   connections::service connected;
   agency_module agencies;
   erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,

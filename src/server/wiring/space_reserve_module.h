@@ -6,7 +6,8 @@
 namespace chepiao::app {
 
 // Disk space that is allocated ahead for the accounts and the audit log, so that staff can sign in
-// and read audited pages when the disk is full. Thread: "reserve".
+// and read audited pages when the disk is full, and for the journal's last batches. Thread:
+// "reserve".
 class space_reserve_module final : public server_module {
  public:
   explicit space_reserve_module(module_environment const& env) : env_{env} {}

@@ -134,7 +134,7 @@ export async function offsiteCopy(fixture, check) {
   writeFileSync(keyFile, manifest.recovery_key)
   const restoreCopy = async () => {
     const data = mkdtempSync(join(scratch, 'restored-'))
-    await fixture.run('restore', folder, '--recovery-key-file', keyFile, '--data', data)
+    await fixture.run('restore', folder, '--recovery-key-file', keyFile, '--data', data, '--take-over')
     return data
   }
   // The audit log's last entry is the disconnection of the copy; `verify` compares the others with the checkpoint.

@@ -62,6 +62,10 @@ class busy_store final : public object_store {
   void list(std::string const& folder, name_visitor const& visit) override {
     inner_.list(folder, visit);
   }
+  std::vector<std::string> names_after(std::string const& folder,
+                                       std::string const& name) override {
+    return inner_.names_after(folder, name);
+  }
 
   std::function<void()> meanwhile;
 
@@ -238,27 +242,60 @@ TEST_F(offsite_copy, is_written_only_by_its_installation_key_and_writer) {
   write_manifest(other.path(), {.folder_id = 8, .stores = {}});
   EXPECT_EQ(code_of([&] { claim_repository(other.path(), repo.bases()); }), "offsite_foreign");
 
-  auto const claim = data.path() / "offsite.writer";
-  fs::rename(claim, other.path() / "original");
+  for (auto const* const name : {"offsite.writer", "offsite.position"}) {
+    fs::remove(data.path() / name);
+  }
   EXPECT_EQ(code_of([&] { start(); }), "offsite_unclaimed") << "as after the restore of a backup";
-  claim_repository(data.path(), repo.bases());
+  take_over(data.path());
   EXPECT_EQ(code_of([&] { start(); }), "ok");
-  fs::rename(other.path() / "original", claim);
-  EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced");
 }
 
-TEST_F(offsite_copy, notices_that_a_clone_of_its_folder_has_taken_over) {
+TEST_F(offsite_copy, is_not_written_by_a_copy_of_its_folder_until_that_takes_over) {
   auto const clone = test::temporary_folder{};
-  for (auto const* const name : {"offsite.writer", kManifestFile}) {
+  for (auto const* const name : {"offsite.writer", "offsite.position", kManifestFile}) {
     fs::copy(data.path() / name, clone.path());
   }
   auto cloned = source{clone.path()};
   cloned.journals = from.journals;
-  copier{cloned, repo, time, [](instant) {}}.write_base();
-  EXPECT_EQ(code_of([&] { writer->own_bases(); }), "offsite_replaced");
-  EXPECT_TRUE(read_claim(data.path()).is_lost);
-  claim_repository(data.path(), repo.bases());
+  auto const start_clone = [&] { copier{cloned, repo, time, [](instant) {}}.write_base(); };
+  auto const before = objects(kChanges);
+  EXPECT_EQ(code_of(start_clone), "offsite_copied");
+  EXPECT_EQ(objects(kChanges), before);
+  EXPECT_EQ(code_of([&] { writer->confirm_claim(); }), "ok");
+
+  take_over(clone.path());
+  start_clone();
+  EXPECT_EQ(code_of([&] { writer->confirm_claim(); }), "offsite_replaced");
+  EXPECT_EQ(read_claim(data.path()).standby(), standby_reason::behind);
+  take_over(data.path());
   EXPECT_EQ(code_of([&] { start(); }), "ok");
+}
+
+TEST_F(offsite_copy, is_not_written_by_an_older_snapshot_of_its_folder) {
+  auto const snapshot = read_claim(data.path()).position.value();
+  sell_and_copy();
+  position_file{data.path()}.write(snapshot);
+  auto const before = objects(kChanges);
+  EXPECT_EQ(code_of([&] { start(); }), "offsite_replaced");
+  EXPECT_EQ(objects(kChanges), before);
+}
+
+TEST_F(offsite_copy, ends_with_the_word_that_its_writer_has_stopped) {
+  EXPECT_FALSE(repo.last_change().is_last);
+  writer->finish();
+  EXPECT_TRUE(repo.last_change().is_last);
+  start();
+  EXPECT_FALSE(repo.last_change().is_last);
+}
+
+TEST_F(offsite_copy, keeps_the_files_that_its_folder_loses) {
+  sell_and_copy();
+  fs::remove_all(data.path() / "catalogue");
+  from.has_lost_files = [] { return true; };
+  sell_and_copy();
+  time.advance(48h);
+  EXPECT_FALSE(writer->is_base_due());
+  EXPECT_EQ(restored(), "2 2 first");
 }
 
 TEST_F(offsite_copy, does_not_give_way_to_a_base_that_was_made_without_the_key) {
@@ -267,7 +304,7 @@ TEST_F(offsite_copy, does_not_give_way_to_a_base_that_was_made_without_the_key) 
   forged.writer += 1;
   store.put(to_text(forged), "anything");
   EXPECT_THROW(writer->own_bases(), bad_object);
-  EXPECT_FALSE(read_claim(data.path()).is_lost);
+  EXPECT_FALSE(read_claim(data.path()).standby());
 }
 
 TEST_F(offsite_copy, takes_a_late_base_of_its_own_for_no_takeover_and_begins_a_later_run) {
@@ -276,7 +313,7 @@ TEST_F(offsite_copy, takes_a_late_base_of_its_own_for_no_takeover_and_begins_a_l
   late.run = {writer->run().number, writer->run().token + 1};
   repo.write(to_text(late), {});
   EXPECT_ANY_THROW(writer->own_bases());
-  EXPECT_FALSE(read_claim(data.path()).is_lost);
+  EXPECT_FALSE(read_claim(data.path()).standby());
   start();
   sell_and_copy();
   EXPECT_EQ(restored(), "1 1 first");

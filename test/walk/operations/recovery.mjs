@@ -1,6 +1,7 @@
-// Operations that rebuild the read models, or lose the server's disk at a moment at which the backup or the off-site copy has everything.
+// Operations that rebuild the read models, start with a wrong clock, or lose the server's disk at a moment at which the backup or the off-site copy has everything.
 import { join } from 'node:path'
 import { removeFolder } from '../../drill/server.mjs'
+import { day } from '../company.mjs'
 import { recoveryKey, until } from '../stage.mjs'
 
 async function waitForCopy(world) {
@@ -26,6 +27,18 @@ export const recovery = {
     plan: () => ({}),
     async run(world) {
       await world.stage.rebuild()
+      await world.readAll(world.open)
+      return { everywhere: true, keepsSales: true }
+    },
+  },
+
+  wrongClock: {
+    weight: 0.1,
+    plan: (world, random) => ({ days: random.pick([30, 400]) }),
+    async run(world, { days }) {
+      // A gap that could be a holiday does end holds, waiting lists and the time to choose.
+      if (days === 30 && world.open.some((booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept))) return undefined
+      await world.stage.startWithWrongClock(days * day)
       await world.readAll(world.open)
       return { everywhere: true, keepsSales: true }
     },

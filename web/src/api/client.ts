@@ -254,7 +254,7 @@ async function reach(address: string, init: RequestInit, repeatable: boolean, ms
     }
     const isTakeover = isTakeoverProblem(problem)
     isInDoubt ||= init.method !== 'GET' && (problem === networkProblem || problem.code === 'outcome_unknown')
-    const delay = repeatable && problem.code !== 'server_replaced' ? (isTakeover ? takeoverDelaysMs : retryDelaysMs)[attempt] : undefined
+    const delay = repeatable && problem.code !== 'server_replaced' && problem.code !== 'data_files_lost' ? (isTakeover ? takeoverDelaysMs : retryDelaysMs)[attempt] : undefined
     if (delay === undefined) {
       // That the last attempt was not processed says nothing about an earlier one.
       if (isInDoubt && problem !== networkProblem) throw new ApiError({ ...problem, code: 'outcome_unknown' })

@@ -2494,7 +2494,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm that the system clock is right
-         * @description Ends the status `unconfirmed`, and does nothing in any other. Sales resume, and everything that is due by the system clock expires, including the caller's session. This cannot be undone.
+         * @description The server takes the system clock's time, whatever its status. Sales resume, and everything that is due by that time expires or closes, perhaps including the caller's session. This cannot be undone.
          */
         post: operations["confirmClock"];
         delete?: never;
@@ -5650,6 +5650,26 @@ export interface paths {
          * @description Their sessions end. Refused for the caller's own account, and for one with more permissions.
          */
         delete: operations["resetSecondFactor"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/take-over": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sell from this server, and make it the off-site copy's writer
+         * @description Ends a `standby`, and does nothing otherwise. Make sure first that no other server sells. The copy's later sales stay missing here, and are listed in `unshared_sales` and the restore report.
+         */
+        post: operations["takeOver"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -12591,7 +12611,7 @@ export interface components {
             problem?: string;
             /** @description It was saved in the console. */
             stored: boolean;
-            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "test_keys_unused" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data")[];
+            warnings: ("site_required" | "links_need_site" | "guests_need_mail" | "mail_to_folder" | "test_keys" | "test_keys_unused" | "wrong_currency" | "only_refunds" | "provider_connected" | "backups_beside_data" | "backups_paused" | "copy_beside_data" | "copy_keeps_versions")[];
         };
         CorrectedEmail: {
             /** @description False without a mail server or valid tickets. */
@@ -15631,6 +15651,20 @@ export interface components {
             damage?: string;
             /** @description Why the last attempt failed. */
             error?: string;
+            /**
+             * Format: date-time
+             * @description On standby: when another server last wrote to the copy. A running one does so every minute.
+             */
+            other_server_at?: string;
+            /**
+             * @description Why the server is read-only. `behind`: the copy has later data. `copied`: its folder is a copy of another. `from_backup`: it was restored from a backup. `restored`: it was restored from the copy, and the old server has not stopped.
+             * @enum {string}
+             */
+            standby?: "behind" | "copied" | "from_backup" | "restored";
+            /** @description There may be more of these. */
+            truncated?: boolean;
+            /** @description What only this server or only the copy has. */
+            unshared_sales?: components["schemas"]["UnsharedSale"][];
         };
         OnBoardBarcodes: {
             tickets: {
@@ -18368,6 +18402,16 @@ export interface components {
                 /** @description Its train numbers. */
                 service: string;
             }[];
+        };
+        UnsharedSale: {
+            /** Format: date-time */
+            at: string;
+            /** @enum {string} */
+            kind: "sale" | "refund";
+            /** @description True if only this server has it, and false if only the copy has. */
+            on_this_server: boolean;
+            order_id: string;
+            reference: components["schemas"]["OrderReference"];
         };
         VoidableSale: {
             order_id: string;
@@ -30696,6 +30740,30 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    takeOver: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All sections. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Connections"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
             409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };

@@ -16,7 +16,7 @@ export default {
   copyNamed: 'Copy {name}',
   copied: 'Copied',
   copyFailed: 'Copying is blocked here. Select the text and copy it by hand.',
-  replaced: 'This server has stopped selling, because another one or the off-site copy may have newer sales. What you see here may be out of date. An administrator can resolve this under Go live → Off-site copy.',
+  replaced: 'This server is read-only and sells nothing. What you see here may be out of date. Administrators find the reason on the dashboard.',
   commonPassword: 'Your password is one of the first that an attacker would try.',
   factorSetup: {
     heading: 'Set up two-step verification',

@@ -14,7 +14,7 @@ export default {
   copyNamed: '复制{name}',
   copied: '已复制',
   copyFailed: '无法自动复制，请手动选中后复制。',
-  replaced: '另一台服务器或异地副本中可能有更新的销售记录，本服务器已停止售票，这里显示的内容可能已过时。请管理员在“上线准备”的“异地副本”中处理。',
+  replaced: '本服务器处于只读状态，已停止售票，这里显示的内容可能已过时。管理员可在仪表盘查看原因。',
   commonPassword: '您的密码过于常见，很容易被猜到。',
   factorSetup: {
     heading: '请开启两步验证',

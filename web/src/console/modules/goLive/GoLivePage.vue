@@ -12,7 +12,6 @@ import { useSettingsStore } from '@/stores/settings'
 import LanguageChoice from '../wording/LanguageChoice.vue'
 import type { Connections, Section } from './api'
 import BackupList from './BackupList.vue'
-import { stopReason } from './offsite'
 import OffsiteState from './OffsiteState.vue'
 import SectionCard from './SectionCard.vue'
 import SectionForm from './SectionForm.vue'
@@ -51,7 +50,7 @@ function show(next: Connections): void {
   connections.data = next
   // Not loaded again, because a follower would answer with the old settings for a few seconds.
   const isActive = (section: Section['name']): boolean => next.sections.some(({ name, active }) => name === section && active)
-  const replaced = next.sections.some(({ copy }) => stopReason(copy))
+  const replaced = next.sections.some(({ copy }) => copy?.standby)
   store.settings &&= { ...store.settings, test_mode: missing.value.includes('test_mode'), sends_email: isActive('mail'), sends_sms: isActive('sms'), replaced }
 }
 
@@ -79,7 +78,7 @@ watch(missing, (steps) => {
       <TestModeSection v-if="access.may('listTestSales')" :is-test="missing.includes('test_mode')" />
       <SectionCard v-for="section in data.sections" :key="section.name" v-model:open="opened[section.name]" :section="section">
         <p v-if="section.name === 'site' && section.overridden_by" class="font-mono wrap-anywhere">{{ data.site }}</p>
-        <OffsiteState v-if="section.copy && opened[section.name]" :copy="section.copy" @outdated="connections.reload" />
+        <OffsiteState v-if="section.copy && opened[section.name]" :copy="section.copy" @outdated="connections.reload" @changed="show" />
         <SectionForm :section="section" @changed="show" />
         <BackupList v-if="section.name === 'backups' && access.may('listBackups')" :section="section" @finished="connections.reload" />
       </SectionCard>

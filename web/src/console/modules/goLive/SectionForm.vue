@@ -11,7 +11,7 @@ import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Connections, Section } from './api'
-import { isUnusedField, stopReason } from './offsite'
+import { isUnusedField } from './offsite'
 import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
 import { isOtherProvidersField } from './sms'
@@ -77,16 +77,6 @@ function errorAt(name: string): string | undefined {
   return t(te(key) ? key : 'c.goLive.checkField')
 }
 
-// Asked anew, because another server may have taken over since the page last looked.
-async function wouldResumeSales(): Promise<boolean> {
-  if (!section.copy) return false
-  const sections = await get('/admin/connections').then((now) => now.sections, () => [section])
-  return sections.some(({ copy }) => stopReason(copy))
-}
-
-const confirmResuming = async (): Promise<boolean> =>
-  !(await wouldResumeSales()) || confirmAction({ heading: t('c.goLive.offsite.resumeHeading'), text: t('c.goLive.offsite.resumeRisk'), action: t('c.goLive.offsite.resume'), danger: true })
-
 // What leaving test mode through this section would end; empty if nothing.
 async function testSalesAtStake(): Promise<string> {
   if (!store.settings?.test_mode || !(isProvider || (section.name === 'sandbox' && values.value['enabled'] !== 'true'))) return ''
@@ -105,7 +95,7 @@ async function submit(action: Action): Promise<void> {
   if (pending.value) return
   attempted.value = action
   succeeded.value = false
-  if (emptyFields.value.length === 0 && (action === 'test' || (await confirmResuming() && await confirmGoingLive()))) await run(action)
+  if (emptyFields.value.length === 0 && (action === 'test' || await confirmGoingLive())) await run(action)
   await nextTick()
   const wrong = form.value?.querySelector<HTMLElement>('[aria-invalid=true]')
   if (wrong && advanced.value?.contains(wrong)) advanced.value.open = true
@@ -116,7 +106,7 @@ async function removeSection(): Promise<void> {
   const ending = await testSalesAtStake()
   await confirmAction({
     heading: t('c.goLive.removeHeading', { name: t(`c.goLive.sections.${section.name}.title`) }),
-    text: await wouldResumeSales() ? t('c.goLive.offsite.resumeRisk') : t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`) + (ending ? ` ${t('c.goLive.testSales.ifLastProvider')} ${ending}` : ''),
+    text: t(section.overridden_by ? 'c.goLive.removeUnused' : isProvider ? 'c.goLive.removeProvider' : `c.goLive.sections.${section.name}.remove`) + (ending ? ` ${t('c.goLive.testSales.ifLastProvider')} ${ending}` : ''),
     action: t('c.goLive.remove'),
     danger: true,
     async run() {

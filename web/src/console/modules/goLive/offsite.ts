@@ -5,9 +5,6 @@ const bucketFields = ['endpoint', 'bucket', 'access_key', 'secret_key', 'prefix'
 
 export const isUnusedField = (name: string, { storage }: Values): boolean => (storage === 'folder' ? bucketFields.includes(name) : name === 'folder')
 
-/** Why the server sells nothing, if the copy's error says so. */
-export const stopReason = (copy?: { error?: string }): string | undefined => /^offsite_(replaced|unclaimed):/.exec(copy?.error ?? '')?.[1]
-
 export function newRecoveryKey(): string {
   const groups = [...crypto.getRandomValues(new Uint16Array(10))]
   return groups.map((group) => group.toString(16).padStart(4, '0')).join('-').toUpperCase()
