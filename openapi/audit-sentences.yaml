@@ -240,6 +240,7 @@ actions:
     zh: "恢复每日任务“[{before.text_zh}|{path.0}]”"
   retryLetter: {en: "{resend/resent} email {path.0}", zh: "重发邮件 {path.0}"}
   endPassengerCall: {en: "{mark/marked} a booking's passengers as told", zh: "将订单的乘客标记为已通知"}
+  dismissMissingSales: {en: "{mark/marked} the sales missing after a take-over as settled", zh: "将接管后缺失的销售标记为已处理"}
   takeOver: {en: "{take/took} sales over from another server", zh: "由本服务器接管售票"}
   take-over: {en: "{take/took} sales over from another server", zh: "由本服务器接管售票"}
   dropLetter: {en: "{discard/discarded} email {path.0}", zh: "放弃邮件 {path.0}"}

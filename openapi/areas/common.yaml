@@ -579,6 +579,7 @@ schemas:
             public_demo,
             backup_folder_unwritable,
             server_replaced,
+            data_files_lost,
             catching_up,
             node_unfit,
             sms_unavailable,

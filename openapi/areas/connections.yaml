@@ -66,6 +66,16 @@ operations:
       200: {description: All sections., schema: Connections}
     errors: [Unauthenticated, Forbidden, Conflict, Unavailable]
 
+  dismissMissingSales:
+    route: DELETE /api/v1/admin/missing-sales
+    summary: Record that the sales which a take-over left behind are settled
+    description: Ends their list in `unshared_sales`, the alert and the staff's banner. The restore report keeps them.
+    permission: {zh: 将接管后缺失的销售标记为已处理, en: Mark the sales missing after a take-over as settled, roles: []}
+    audit: with_summary
+    responses:
+      200: {description: All sections., schema: Connections}
+    errors: [Unauthenticated, Forbidden, Conflict, Unavailable]
+
   listTestSales:
     route: GET /api/v1/admin/test-sales
     summary: List the test orders that going live would end
@@ -233,7 +243,7 @@ schemas:
         description: "Why the server is read-only. `behind`: the copy has later data. `copied`: its folder is a copy of another. `from_backup`: it was
           restored from a backup. `restored`: it was restored from the copy, and the old server has not stopped."
       other_server_at: {type: string, format: date-time, description: "On standby: when another server last wrote to the copy. A running one does so every minute."}
-      unshared_sales: {type: array, items: {$ref: UnsharedSale}, description: What only this server or only the copy has.}
+      unshared_sales: {type: array, items: {$ref: UnsharedSale}, description: "On standby: what only this server or only the copy has. Otherwise: what take-overs have left behind."}
       truncated: {type: boolean, description: There may be more of these.}
 
   UnsharedSale:

@@ -187,7 +187,7 @@ async function audit(story, sales, totals) {
     sale.isKept = (await story.live.call('GET', `orders/${sale.id}`)).body.status === 'TICKETED'
     if (sale.isKept) continue
     sale.isNamed = [sale.reference, sale.payment].some((each) => story.shown.includes(each))
-    assert(sale.isNamed, `an order has disappeared: ${JSON.stringify(sale)}\n${story.shown}`)
+    assert(sale.isNamed, `order ${sale.id} has disappeared\n${story.shown}`)
     if (story.lostAt) totals.lossMs = Math.max(totals.lossMs, story.lostAt - sale.acknowledgedAt)
   }
   const seats = story.live.sales.filter(({ isKept }) => isKept).map(({ seat }) => seat)

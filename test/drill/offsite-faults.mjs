@@ -87,16 +87,27 @@ async function checkTakeover(check, shop) {
     await second.save({})
     const removed = await second.call('DELETE', 'admin/connections/offsite')
     check('neither saving nor removing its settings ends that', removed.body.code === 'server_replaced' && !(await second.isSelling()), removed.text)
+    await shop.sellOne()
+    await shop.untilCopied()
     check('`chepiao take-over` does', (await runAside(['take-over', '--data', second.data])).code === 0 && await second.isSelling())
     await until('the old server to learn of the new one', async () => !(await shop.isSelling()), { seconds: 120, every: 500 })
     const { id: departure } = await departureOn(shop.client, 'S0', 'S4', day(3))
     const refusals = [await shop.call('POST', 'admin/shifts', { opening_float: 0 }), await shop.client.call('GET', '/readyz')]
     check('it takes no other change, and is not ready', refusals.every(({ body }) => body.code === 'server_replaced'), refusals.map(({ text }) => text))
+    const task = await shop.client.call('POST', '/api/book_pnr', { body: {} })
+    check("nor an agency's task", task.status === 503 && typeof task.body.code === 'number', task.text)
     check('nor a command', (await runAside(['departure', 'cancel', departure, '--data', shop.data])).code !== 0)
     check('and its pages know', (await shop.call('GET', 'settings')).body.replaced)
     await shop.close()
     await shop.start()
     check('also after a restart', !(await shop.isSelling()))
+    const { reference } = shop.sales.pop()
+    await second.close()
+    await second.start()
+    const isShown = async () => [JSON.stringify(await second.copy()).includes(reference), (await second.call('GET', 'settings')).body.missing_sales === true]
+    check('the new one names the sale that it lacks, also after a restart, and tells its staff', (await isShown()).every(Boolean))
+    await second.call('DELETE', 'admin/missing-sales')
+    check('until that is settled', !(await isShown()).some(Boolean))
   } finally {
     await second.close()
   }
@@ -104,6 +115,21 @@ async function checkTakeover(check, shop) {
   await shop.call('POST', 'admin/take-over')
   check('until it takes over in turn', await shop.isSelling())
   await shop.untilCopied()
+}
+
+async function checkHandover(check, shop) {
+  const second = shop.twin(join(shop.home, 'waiting'))
+  await shop.restore(second.data)
+  await shop.client.signIn('latecomer')
+  await shop.server.stop()
+  try {
+    await second.start()
+    await until('the comparison', async () => (await second.copy()).other_server_at)
+    check('a restored server that lacks an account does not take over by itself', !(await second.isSelling()))
+  } finally {
+    await second.close()
+  }
+  await shop.start()
 }
 
 async function checkRestoredBackup(check, shop, link) {
@@ -164,6 +190,7 @@ export async function drill(check, { short }) {
     await checkOutages(check, shop, link, short ? 7 : 3600, emails)
     await checkDamage(check, shop, emails)
     await checkTakeover(check, shop)
+    await checkHandover(check, shop)
     await checkRestoredBackup(check, shop, link)
     await checkRehearsal(check, shop, link)
   } finally {

@@ -1,7 +1,7 @@
 // A restore to the moment before a mistake, with sales on the accounts of a school, a kiosk and an agency.
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { hour, removeClockFiles } from '../compat/lib/clock.mjs'
+import { day, hour, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Operator, poll, price } from './account-operator.mjs'
 import { stationCodes, Terminal } from './agency-office.mjs'
 import { Inbox } from './guest-mail.mjs'
@@ -26,6 +26,30 @@ async function ticketsByTask(operator, ...daysAhead) {
     await agent.stop('SIGKILL')
     removeClockFiles(agent.process.pid)
   }
+}
+
+async function afterWrongClock(check, operator, { sellOnAccounts, balances, command }) {
+  const invoiced = async () => (await operator.must('head', 'POST', 'admin/billing-invoices', {})).invoices.reduce((sum, { total }) => sum + total.amount, 0)
+  const { clock, server, folder } = operator
+  await operator.start()
+  await sellOnAccounts(9)
+  await operator.restart(() => clock.advance(25 * day))
+  const early = await invoiced()
+  await sellOnAccounts(9)
+  await operator.restart(() => clock.advance(-25 * day))
+  await sellOnAccounts(9)
+  await operator.restart(() => clock.advance(4 * day))
+  await operator.sell('kiosk', 9)
+  const before = await balances()
+  await operator.stop()
+  await command('backup', join(folder, 'ahead'), '--data', server.data)
+  server.data = join(folder, 'from-ahead')
+  await command('restore', join(folder, 'ahead'), '--data', server.data)
+  await operator.start()
+  check('a restore keeps the sales that a wrong clock has dated ahead', String(await balances()) === String(before), `${await balances()} ${before}`)
+  for (const days of [25, 25]) await operator.restart(() => clock.advance(days * day))
+  const later = await invoiced()
+  check('and a month that it has let be invoiced hides no later sale', early === price && later === 2 * price, `${early} ${later}`)
 }
 
 export async function drill(check, { skip }) {
@@ -81,6 +105,7 @@ export async function drill(check, { skip }) {
     cpSync(join(later, 'agency.db'), join(uncorrected, 'agency.db'))
     const verified = run('verify', '--all', '--data', uncorrected)
     check('but not with a ledger that has sales which the journal lacks', verified.code !== 0 && (verified.out + verified.err).includes('on account'), verified.out + verified.err)
+    await afterWrongClock(check, operator, { sellOnAccounts, balances, command })
   } finally {
     await operator.stop()
     removeFolder(folder)

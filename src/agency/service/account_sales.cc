@@ -1,4 +1,5 @@
 #include "agency/service/account_sales.h"
+#include "agency/directory/billing_rows.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -43,7 +44,12 @@ std::vector<sale_posting> stored_postings(api::agency_cloud& all,
 
 result<sale_posting> store_posting(api::agency_cloud& all, sale_posting const& row) {
   return all.back.file.write([&](sql::connection& db, offices::records&) -> result<sale_posting> {
-    return offices::add_posting(db, row);
+    auto dated = row;
+    // A month that a wrong clock has let be invoiced takes no more postings.
+    if (auto const billed = offices::billed_months_of(db, row.user); !billed.empty()) {
+      dated.at = std::max(row.at, billed.back().ends_at);
+    }
+    return offices::add_posting(db, dated);
   });
 }
 

@@ -70,12 +70,13 @@ void guarded_clock::confirm() {
 }
 
 clock_evidence guarded_clock::review() {
+  auto const before = now();  // which notices a jump
   auto const state = status();
   auto const elapsed = stopwatch_.elapsed();
   auto const sure = sure_.load() + elapsed;
   auto const system = system_.now();
-  auto const is_plausible = system >= sure - kClockTolerance && system - now() <= gap_max_;
-  auto const is_in_doubt = now() - sure_time() > kClockTolerance;
+  auto const is_plausible = system >= sure - kClockTolerance && system - before <= gap_max_;
+  auto const is_in_doubt = before - sure_time() > kClockTolerance;
   // As when a time service sets the clock soon after the machine has started.
   if (state == clock_status::changed && is_in_doubt && is_plausible) believed_->follow();
 

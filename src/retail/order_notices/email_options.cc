@@ -191,6 +191,9 @@ bool add_options(draft& d) {
     has_refund = has_refund || pays_money(offers->refund) || pays_money(offers->refund_with_return);
   }
   if (has_refund && returned_by(d.update) == minor_units{}) {
+    if (d.update.reversed > minor_units{}) {
+      d.add(d.say("shop.order.reversed", {{"amount", d.money(d.update.reversed)}}));
+    }
     d.add(refund_route(d), block_style::note);
   }
   return must_choose;

@@ -294,8 +294,13 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
     add_account_payments(update, with.orders, booking);
-    if (std::ranges::any_of(update.split,
-                            [](auto const& to) { return is_provider(to.source.method); })) {
+    auto const offers_refund =
+        update.split.empty() && std::ranges::any_of(update.booking.journeys, [](auto const& each) {
+          return each.remedies.has_value();
+        });
+    if (offers_refund || std::ranges::any_of(update.split, [](auto const& to) {
+          return is_provider(to.source.method);
+        })) {
       for (auto const& each : booking.orders) {
         update.reversed += with.orders.withdrawn_from(each.order);
         update.is_disputed = update.is_disputed || (update.reversed > minor_units{} &&

@@ -127,7 +127,7 @@ void pipeline::impl::stop() {
     return;  // a successor may be waiting, so only the destructor waits for one that is under way
   }
   snapshots.stop();
-  if (!dead && !no_room && journal_bytes > bytes_at_snapshot) {
+  if (!dead && !no_room && !suspension() && journal_bytes > bytes_at_snapshot) {
     decider.attach_state();
     snapshots.write(*decider.seal().state, given.log.end());
   }

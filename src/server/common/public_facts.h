@@ -35,6 +35,7 @@ struct public_facts {
   live_value<connected_services> connected = {};
   // Why the server takes no changes; nothing if it does. Cheap, on any thread.
   std::function<std::optional<refusal_id>()> read_only = [] { return std::nullopt; };
+  std::function<bool()> has_missing_sales = [] { return false; };  // after a take-over
 };
 
 }  // namespace chepiao::api

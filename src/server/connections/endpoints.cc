@@ -110,8 +110,9 @@ class overview {
       out.standby = name_of(*copy_.standby);
       out.other_server_at = c_.local(copy_.unshared.other_server_at);
     }
-    if (!copy_.unshared.sales.empty() || copy_.unshared.is_truncated) {
-      out.unshared_sales = contract::list_of(copy_.unshared.sales, sale_json);
+    auto const& sales = copy_.standby ? copy_.unshared.sales : copy_.missing;
+    if (!sales.empty() || copy_.unshared.is_truncated) {
+      out.unshared_sales = contract::list_of(sales, sale_json);
       out.truncated = copy_.unshared.is_truncated;
     }
     return out;
@@ -277,6 +278,11 @@ void add_endpoints(api::endpoint_table& table,
   table.add<api::op::takeOver>(
       [&settings, backups](request_context const& c) -> result<contract::Connections> {
         TRY(settings.take_over());
+        return overview{c, settings, backups}.json();
+      });
+  table.add<api::op::dismissMissingSales>(
+      [&settings, backups](request_context const& c) -> result<contract::Connections> {
+        TRY(settings.dismiss_missing_sales());
         return overview{c, settings, backups}.json();
       });
   table.add<api::op::removeConnection>(

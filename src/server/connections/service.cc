@@ -130,6 +130,12 @@ result<void> service::take_over() {
   return {};
 }
 
+result<void> service::dismiss_missing_sales() {
+  auto const lock = TRY(begin_change());
+  if (deps_.with.offsite_copy != nullptr) deps_.with.offsite_copy->dismiss_missing_sales();
+  return {};
+}
+
 result<std::unique_lock<std::mutex>> service::begin_change() {
   TRY(require_private());
   auto lock = std::unique_lock{mutex_, std::try_to_lock};

@@ -58,8 +58,9 @@ class service {
                                               field_values const& changes,
                                               std::string const& send_to);
   result<void> remove(section const&);
-  // As offsite::service::take_over.
+  // As in offsite::service.
   result<void> take_over();
+  result<void> dismiss_missing_sales();
 
   live_value<backup_plan> const backups{};
   live_value<std::string> const heartbeat_url{};  // empty: there is none

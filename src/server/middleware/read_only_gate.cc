@@ -16,9 +16,7 @@ bool is_open_when_read_only(contract::operation const& operation) {
       {"/api/v1/sessions", "/api/v1/challenges", "/api/v1/provider-sign-ins", "/api/v1/password-",
        "/api/v1/me/second-factor", "/api/v1/admin/connections/", "/api/v1/admin/clock/",
        "/api/v1/admin/take-over"});
-  // Agencies' tasks go on, and what they order is refused by the pipeline.
-  return operation.method == "GET" || operation.has_envelope ||
-         operation.pattern.ends_with("-searches") ||
+  return operation.method == "GET" || operation.pattern.ends_with("-searches") ||
          std::ranges::any_of(kOpenPaths,
                              [&](auto each) { return operation.pattern.starts_with(each); });
 }

@@ -59,7 +59,7 @@ copier::copier(source& from,
   if (from_.has_lost_files()) throw std::runtime_error{"the data folder has lost files"};
   auto const bases = own_bases();
   auto const is_taken = claim_.is == writer_claim::status::taken;
-  auto const known = claim_.position.value_or(copy_position{});
+  auto const known = from_.unrecorded_position.value_or(claim_.position.value_or(copy_position{}));
   last_ = known.last;
   if (is_taken || !claim_.position) {
     last_ = std::max(last_, to.last_change());
@@ -69,6 +69,7 @@ copier::copier(source& from,
   run_ = next_run(bases, std::exchange(last_, {}).run);
   first_shared_row_ = confirmed_row_ = shared_row_ = known.shared_row;
   position_.emplace(from.folder).write({{run_}, shared_row_});
+  from_.unrecorded_position.reset();
   claim_repository(from.folder, bases);
   claim_ = read_claim(from.folder);
   try {
@@ -134,7 +135,9 @@ void copier::lose_claim() const {
 void copier::record_position(change_name const& last) {
   try {
     position_->write({last, shared_row_});
+    from_.unrecorded_position.reset();
   } catch (std::system_error const& e) {
+    from_.unrecorded_position = {last, shared_row_};
     report_failure("recording the position of the off-site copy", e);
   }
 }
@@ -158,7 +161,7 @@ void copier::copy_changes() {
 }
 
 void copier::copy_changes_if_due() {
-  if (time_.now() >= cut_at_ + kInterval) copy_changes(false);
+  if (std::chrono::abs(time_.now() - cut_at_) >= kInterval) copy_changes(false);
 }
 
 // The files are those of the cut only if they are the same before and after it.
@@ -233,7 +236,8 @@ void copier::upload(source_cut cut, bool has_new_files, instant at, bool is_poin
 bool copier::is_base_due() const {
   if (base_ && from_.has_lost_files()) return false;
   return !base_ || is_damaged_ || since_base_.size() >= kChangesPerBaseMax ||
-         (last_.number > base_->ready && time_.now() >= base_->at + std::chrono::days{1});
+         (last_.number > base_->ready &&
+          std::chrono::abs(time_.now() - base_->at) >= std::chrono::days{1});
 }
 
 // Each part is read at another moment. The changes since the first of them make it consistent.

@@ -6,7 +6,10 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/io.h"
 #include "platform/base/order_reference.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/scan.h"
 #include "sales/event/record.h"
 #include "server/offsite/contents.h"
 
@@ -14,6 +17,7 @@ namespace chepiao::app::offsite {
 namespace {
 
 constexpr auto kUnsharedSalesMax = std::size_t{2000};  // for each side
+constexpr auto kMissingSalesFile = "missing-sales";
 constexpr auto kChangesReadMax = std::size_t{20'000};
 
 void add_sales(journal::row const& row, bool is_here, divergence& to) {
@@ -104,6 +108,8 @@ void divergence_search::read(change_name const& name) {
   if (name.run != first_run_ && change.shared_row) {
     at_.shared_row = std::min(at_.shared_row, *change.shared_row);
   }
+  theirs_.has_other_data =
+      theirs_.has_other_data || !change.journals.empty() || !change.databases.empty();
   for (auto const& row : change.journals["journal.db"]) {
     if (own_.find(row.seq).value_or(journal::position{}).hash == row.hash) {
       at_.shared_row = std::max(at_.shared_row, row.seq);
@@ -111,6 +117,29 @@ void divergence_search::read(change_name const& name) {
       add_sales(row, false, theirs_);
     }
   }
+}
+
+std::vector<unshared_sale> read_missing_sales(std::filesystem::path const& data_folder) {
+  constexpr auto kBytesMax = std::uint64_t{16} << 20U;
+  auto const bytes = system_io{}.read(data_folder / kMissingSalesFile, kBytesMax);
+  auto out = std::vector<unshared_sale>{};
+  for (auto text = bytes ? chars_of(*bytes) : std::string_view{}; !text.empty();) {
+    auto line = take_field(text, '\n');
+    auto const order = parse_order_id(take_field(line, ' '));
+    auto const at = parse_rfc3339(take_field(line, ' '));
+    if (order && at) out.push_back({*order, *at, line == "refund"});
+  }
+  return out;
+}
+
+void write_missing_sales(std::filesystem::path const& data_folder,
+                         std::span<unshared_sale const> sales) {
+  auto text = std::string{};
+  for (auto const& each : sales) {
+    text += fmt::format("{} {} {}\n", to_text(each.order), to_rfc3339_utc(each.at),
+                        each.is_refund ? "refund" : "sale");
+  }
+  system_io{}.write_atomic(data_folder / kMissingSalesFile, bytes_of(text));
 }
 
 std::string describe(divergence const& found) {

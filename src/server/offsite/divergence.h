@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -19,6 +21,8 @@ struct unshared_sale {
   instant at{};
   bool is_refund = false;
   bool is_here = false;  // this server has it; otherwise the off-site copy
+
+  friend bool operator==(unshared_sale const&, unshared_sale const&) = default;
 };
 
 // Where a data folder and its off-site copy have parted.
@@ -26,6 +30,7 @@ struct divergence {
   std::vector<unshared_sale> sales{};  // those of the copy first, each side in order
   bool is_truncated = false;
   std::optional<instant> other_server_at{};  // of the copy's last change that this folder lacks
+  bool has_other_data = false;               // those changes are more than heartbeats
   bool has_writer_stopped = false;           // the copy ends with a server's last change
 };
 
@@ -48,6 +53,10 @@ class divergence_search {
   std::size_t changes_read_ = 0;
   divergence theirs_;
 };
+
+// DIR/missing-sales: what take-overs have left behind. Both throw std::system_error.
+std::vector<unshared_sale> read_missing_sales(std::filesystem::path const& data_folder);
+void write_missing_sales(std::filesystem::path const& data_folder, std::span<unshared_sale const>);
 
 // For the log and the restore report. It holds no personal data.
 std::string describe(divergence const&);

@@ -1,5 +1,6 @@
 #include "server/offsite/service.h"
 
+#include <algorithm>
 #include <chrono>
 #include <exception>
 #include <memory>
@@ -25,10 +26,16 @@ constexpr auto kCheckInterval = std::chrono::hours{1};
 constexpr auto kBusyClaimInterval = seconds{15};
 constexpr auto kIdleClaimInterval = std::chrono::minutes{2};
 constexpr auto kHeartbeatInterval = std::chrono::minutes{1};
+// By then a server that was taken over has noticed it.
+constexpr auto kOverlapMax = 2 * kBusyClaimInterval;
 constexpr auto kHandoverPoll = seconds{5};
 constexpr auto kFirstAnswerTimeout = seconds{3};
 constexpr auto kStoreRetries = backoff_schedule{seconds{1}, seconds{2}, seconds{5}, seconds{10}};
 constexpr auto kRunRetries = backoff_schedule::exponential(seconds{1}, 4, std::chrono::minutes{5});
+
+bool is_here(unshared_sale const& sale) {
+  return sale.is_here;
+}
 
 }  // namespace
 
@@ -110,6 +117,18 @@ copy_status service::status() const {
   return status_;
 }
 
+bool service::has_missing_sales() const {
+  auto const lock = std::lock_guard{mutex_};
+  return !status_.missing.empty();
+}
+
+void service::dismiss_missing_sales() {
+  update([&](copy_status& now) {
+    write_missing_sales(from_.folder, {});
+    now.missing.clear();
+  });
+}
+
 void service::fail(std::string const& why) {
   update([&](copy_status& now) {
     if (std::exchange(now.error, why) != why) spdlog::error("the off-site copy failed: {}", why);
@@ -180,6 +199,7 @@ void service::use(std::optional<plan> next) {
            .on_since = time_.now(),
            .is_on_data_disk = is_on_data_disk,
            .uploaded_bytes = now.uploaded_bytes,
+           .missing = plan_ ? read_missing_sales(from_.folder) : std::vector<unshared_sale>{},
            .kept_versions = now.kept_versions};
   });
   set_standby(plan_ ? read_claim(from_.folder).standby() : std::nullopt);
@@ -263,31 +283,39 @@ void service::work(plan const& wanted, worker& thread) {
 // Returns when the writer has handed over, or the worker stops.
 void service::stand_by(plan const& wanted, worker& thread) {
   auto const claim = read_claim(from_.folder);
-  try {  // before the storage is asked, since an outage must not hide why nothing is sold
-    claim.refuse();
-  } catch (claim_lost const& e) {
-    fail(e.what());
-  }
+  auto const is_waiting = claim.standby() == standby_reason::restored;
+  auto const say_why = [&] {
+    try {
+      claim.refuse();
+    } catch (claim_lost const& e) {
+      fail(e.what());
+    }
+  };
+  // An outage must not hide why nothing is sold. But a hand-over that is expected is no error.
+  if (!is_waiting || !claim.position.value_or(copy_position{}).last.is_last) say_why();
   auto const store = open_store(wanted.to, client_, thread.abort.get_token());
   auto const repo = repository{*store, wanted.to.key};
   auto& log = *from_.journals.at("journal.db");
   auto search = divergence_search{repo, log, claim.position};
-  auto const is_waiting = claim.standby() == standby_reason::restored;
   for (auto polls = 0;; ++polls) {
-    auto const found = search.update();
+    auto found = search.update();
+    // Any other folder has sold nothing itself, though its original may not have uploaded all yet.
+    if (claim.standby() != standby_reason::behind) std::erase_if(found.sales, is_here);
     if (found.sales.size() != status().unshared.sales.size()) {
       spdlog::warn("this server and the off-site copy differ in these sales:\n{}", describe(found));
     }
     update([&](copy_status& now) { now.unshared = found; });
-    if (is_waiting && found.has_writer_stopped && found.sales.empty()) {
+    if (is_waiting && found.has_writer_stopped && !found.has_other_data) {
       offsite::take_over(from_.folder);
       spdlog::info("the old server has stopped, so this one takes the off-site copy over");
       update([&](copy_status& now) {
         now.error.clear();
+        now.unshared = {};
         now.on_since = time_.now();
       });
       return set_standby(std::nullopt);
     }
+    say_why();
     thread.first_answer.stop();
     // Somebody is likely to be watching for the first ten minutes.
     if (!thread.sleep.wait(polls < 120 ? milliseconds{kHandoverPoll} : kIdleClaimInterval)) return;
@@ -298,24 +326,32 @@ void service::stand_by(plan const& wanted, worker& thread) {
 void service::report_abandoned(repository const& repo, writer_claim const& claim) {
   auto& log = *from_.journals.at("journal.db");
   auto found = divergence_search{repo, log, claim.position}.update();
-  std::erase_if(found.sales, [](unshared_sale const& each) { return each.is_here; });
-  if (found.sales.empty() && !found.is_truncated) return;
+  auto const known = status().missing;
+  std::erase_if(found.sales, [&](unshared_sale const& each) {
+    return each.is_here || std::ranges::count(known, each) > 0;
+  });
+  if (found.sales.empty()) return;
   auto const text = fmt::format(
       "\nTaken over at {}. The off-site copy had these sales, which this server lacks:\n{}"
       "`chepiao check-restore` lists the payments, also those that never reached the copy.\n",
       to_rfc3339_utc(time_.now()), describe(found));
   spdlog::warn("{}", text);
   append_to_restore_report(from_.folder, text);
-  update([&](copy_status& now) { now.unshared = found; });
+  update([&](copy_status& now) {
+    now.missing.insert(now.missing.end(), found.sales.begin(), found.sales.end());
+    write_missing_sales(from_.folder, now.missing);
+  });
 }
 
 void service::copy_one_run(plan const& wanted, worker& thread) {
   auto store =
       patient_store{open_store(wanted.to, client_, thread.abort.get_token()), *this, thread};
   auto repo = repository{store, wanted.to.key};
-  if (auto const claim = read_claim(from_.folder); claim.is == writer_claim::status::taken) {
-    claim.require_installation(repo.bases());
-    report_abandoned(repo, claim);
+  auto const first_claim = read_claim(from_.folder);
+  auto is_taking_over = first_claim.is == writer_claim::status::taken;
+  if (is_taking_over) {
+    first_claim.require_installation(repo.bases());
+    report_abandoned(repo, first_claim);
   }
   auto const on_copied = [this](instant until) {
     update([&](copy_status& now) { now.copied_until = until; });
@@ -337,8 +373,15 @@ void service::copy_one_run(plan const& wanted, worker& thread) {
   };
   auto check = repository_check{};
   auto checked_at = instant{};
-  auto confirmed_at = time_.now();
+  auto const began = time_.now();
+  auto confirmed_at = began;
   do {
+    if (is_taking_over && has_elapsed(kOverlapMax, began)) {
+      attempt("reading the old server's last sales", [&] {
+        report_abandoned(repo, first_claim);
+        is_taking_over = false;
+      });
+    }
     if (writer.is_base_due()) {
       writer.write_base();
       attempt("deleting old objects of the off-site copy", [&] {

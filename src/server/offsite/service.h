@@ -9,6 +9,7 @@
 #include <optional>
 #include <stop_token>
 #include <string>
+#include <vector>
 
 #include "platform/base/clock.h"
 #include "platform/runtime/interruptible_sleep.h"
@@ -33,7 +34,8 @@ struct copy_status {
   std::string damage{};                   // what the last check found, and a new base replaces
   std::uint64_t uploaded_bytes = 0;
   std::optional<standby_reason> standby{};  // the server is read-only
-  divergence unshared{};                    // while it is, and after it has taken over
+  divergence unshared{};                    // while it is
+  std::vector<unshared_sale> missing{};     // left behind by take-overs
   std::string kept_versions{};              // why deleted objects stay in the bucket
 
   milliseconds lag(instant now) const { return now - copied_until.value_or(on_since); }
@@ -58,12 +60,14 @@ class service {
   // Ends a standby, on the owner's word that no other server sells. A folder that may lack later
   // sales gets a restore record. Throws std::system_error.
   void take_over();
+  void dismiss_missing_sales();  // throws std::system_error
   // Waits a few seconds at most for the storage to say whether this folder is behind.
   void start();
   // Uploads the last changes and the word that it has stopped, for a few seconds at most.
   void stop();
 
   copy_status status() const;
+  bool has_missing_sales() const;
 
  private:
   class patient_store;

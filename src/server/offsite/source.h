@@ -5,12 +5,14 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "platform/db/page_capture.h"
 #include "platform/db/store_definition.h"
 #include "platform/journal/archived_log.h"
+#include "server/offsite/position_file.h"
 
 namespace chepiao::app::offsite {
 
@@ -56,6 +58,8 @@ class source {
   std::map<std::string, journal::archived_log*> journals;
   // A folder that has lost a store gets no new base. Its changes still come from the open files.
   std::function<bool()> has_lost_files = [] { return false; };
+  // For the next copier, if the last could not write it to its file.
+  std::optional<copy_position> unrecorded_position;
 
  private:
   struct captured_database {

@@ -53,7 +53,8 @@ void for_each_event(journal::log& log, std::uint64_t after, auto const& visit) {
   });
 }
 
-// Those from `from` to `until` whose payment or payout is not in the rows after `after_row`.
+// Those from `from` to `until` whose payment or payout is not in the journal. It is expected in the
+// rows after `after_row`.
 std::vector<stored_posting> unmatched_postings(std::filesystem::path const& folder,
                                                journal::log& log,
                                                std::uint64_t after_row,
@@ -96,7 +97,8 @@ std::vector<stored_posting> unmatched_postings(std::filesystem::path const& fold
                      agency_payment(each.reversal.user, agency_payment_kind::sale, number))
                : payouts.contains(each.reversal.payout);
   });
-  return out;
+  // A wrong clock may have dated a posting long after its row.
+  return out.empty() || after_row == 0 ? out : unmatched_postings(folder, log, 0, from, until);
 }
 
 // The backup may be of a release without the table of corrections.

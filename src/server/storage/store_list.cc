@@ -69,6 +69,8 @@ std::span<store_definition const> all_stores() {
       {.name = kRestoreRecordFile, .kind = store_kind::optional_file},
       {.name = kRestoreReportFile, .kind = store_kind::optional_file},
       {.name = "alerts", .kind = store_kind::optional_file},
+      {.name = "clock", .kind = store_kind::optional_file},
+      {.name = "missing-sales", .kind = store_kind::optional_file},
       {.name = "quotas.toml", .kind = store_kind::optional_file},
       {.name = "invoices.toml", .kind = store_kind::optional_file},
       {.name = "wire12306.pem", .kind = store_kind::optional_file},

@@ -154,6 +154,7 @@ result<contract::Settings> get_settings(public_context const& c) {
   out.sends_sms = connected.has_sms;
   out.rehearsal = facts.rehearsal;
   out.replaced = facts.read_only().has_value();
+  if (facts.has_missing_sales()) out.missing_sales = true;
   out.languages = contract::list_of(offered_languages(), language_code);
   auto& minimums = out.payment_minimums.emplace();
   for (auto const method : c.offered_payments.methods(c.schedule.money)) {

@@ -82,6 +82,7 @@ void clock_check::stop() {
 // Older evidence only makes the next start more careful.
 void clock_check::store(clock_evidence const& evidence) {
   stored_at_ = evidence.sure;
+  if (!exists(env_.config.folder / "journal.db")) return;  // it would bring a deleted folder back
   auto const text =
       fmt::format("{} {} {}\n", to_rfc3339_utc(evidence.sure), to_rfc3339_utc(evidence.claimed),
                   std::chrono::floor<seconds>(evidence.claimed_for).count());

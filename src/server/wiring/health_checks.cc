@@ -230,7 +230,7 @@ health::check_list health_checks(server& s) {
          }
          if (!copy.is_on) return std::nullopt;
          return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage,
-                                         copy.standby.has_value(), copy.unshared.sales.size()},
+                                         copy.standby.has_value(), copy.missing.size()},
                                         time());
        }},
       {.name = "timetable",

@@ -1,4 +1,5 @@
 #include "server/wiring/routes.h"
+#include "server/cluster/forwarded_routes.h"
 
 #include <functional>
 #include <utility>
@@ -262,6 +263,7 @@ std::vector<http::route> api_routes(server& s) {
     auto& route = routes.emplace_back(chain.build(std::move(row)));
     route.handle =
         api::with_read_only_gate(operation, s.config.facts.read_only, std::move(route.handle));
+    if (operation.has_envelope) route.handle = api::with_envelope(std::move(route.handle));
   }
   return routes;
 }

@@ -167,6 +167,7 @@ void server::set_standby(bool is_on_standby) {
 
 server_config server::with_own_facts(server_config settings) {
   settings.facts.read_only = [this] { return read_only(); };
+  settings.facts.has_missing_sales = [this] { return offsite_copy.has_missing_sales(); };
   return settings;
 }
 

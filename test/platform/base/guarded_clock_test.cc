@@ -105,6 +105,7 @@ TEST(guarded_clock, takes_a_confirmed_time_as_sure_in_any_status) {
   s.time.confirm();
   EXPECT_TRUE(overrules_journal(s.time));
   s.system.advance(days{100});
+  s.pass(1s);
   EXPECT_EQ(s.time.status(), clock_status::changed);
   s.time.confirm();
   EXPECT_EQ(s.time.status(), clock_status::ok);

@@ -82,15 +82,13 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     auto const name = route.method + " " + route.pattern;
     EXPECT_EQ(operation.contains("requestBody"), route.body_max > 0) << name;
     EXPECT_EQ(parameters_of(contract, operation, "path"), captures_of(route.pattern)) << name;
-    auto const changes_nothing = route.pattern == "/api/v1/party-scans" ||
-                                 route.pattern.ends_with("quotes") ||
-                                 route.pattern.ends_with("-proposals") ||
-                                 route.pattern.ends_with("-checks") ||
-                                 route.pattern.ends_with("-searches") ||
-                                 route.pattern == "/api/v1/admin/unreachable-bookings" ||
-                                 route.pattern == "/api/v1/admin/preview-links" ||
-                                 route.pattern.ends_with("/voucher-balances") ||
-                                 route.pattern.ends_with("/parties");
+    auto const changes_nothing =
+        route.pattern == "/api/v1/party-scans" || route.pattern.ends_with("quotes") ||
+        route.pattern.ends_with("-proposals") || route.pattern.ends_with("-checks") ||
+        route.pattern.ends_with("-searches") ||
+        route.pattern == "/api/v1/admin/unreachable-bookings" ||
+        route.pattern == "/api/v1/admin/preview-links" ||
+        route.pattern.ends_with("/voucher-balances") || route.pattern.ends_with("/parties");
     // Asked twice these are refused, or change nothing.
     auto const once_only =
         (route.pattern.starts_with("/api/v1/admin/departures") &&
@@ -115,7 +113,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern == "/api/v1/me/erasure" || route.pattern.starts_with("/api/v1/admin/sales") ||
         route.pattern.ends_with("/entries") || route.pattern.starts_with("/api/v1/admin/payouts") ||
         route.pattern == "/api/v1/admin/clock/confirm" ||
-        route.pattern.ends_with("/wechat-sheet") ||
+        route.pattern == "/api/v1/admin/take-over" || route.pattern.ends_with("/wechat-sheet") ||
         route.pattern.starts_with("/api/v1/payment-notices");
     // Only money needs a key here: tasks have their own, and what else is asked twice is as it was.
     auto const of_agencies =
@@ -124,17 +122,16 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern.starts_with("/api/v1/tasks/{id}/") || route.pattern.contains("/host/") ||
         route.pattern.starts_with("/api/v1/agent/") || !route.pattern.starts_with("/api/v1/");
     // Asked twice these answer the same, are refused, or write another letter.
-    auto const signs_in = route.pattern.find("/sessions") != std::string::npos ||
-                          route.pattern.starts_with("/api/v1/me/") ||
-                          route.pattern.starts_with("/api/v1/password-") ||
-                          route.pattern.starts_with("/api/v1/email-") ||
-                          route.pattern.starts_with("/api/v1/device-") ||
-                          route.pattern.starts_with("/api/v1/guest-") ||
-                          route.pattern.contains("/invitations") ||
-                          route.pattern.starts_with("/api/v1/provider-sign-ins") ||
-                          route.pattern == "/api/v1/sms-codes" ||
-                          route.pattern == "/api/v1/phone-sign-ins" ||
-                          route.pattern == "/api/v1/tokens";
+    auto const signs_in =
+        route.pattern.find("/sessions") != std::string::npos ||
+        route.pattern.starts_with("/api/v1/me/") ||
+        route.pattern.starts_with("/api/v1/password-") ||
+        route.pattern.starts_with("/api/v1/email-") ||
+        route.pattern.starts_with("/api/v1/device-") ||
+        route.pattern.starts_with("/api/v1/guest-") || route.pattern.contains("/invitations") ||
+        route.pattern.starts_with("/api/v1/provider-sign-ins") ||
+        route.pattern == "/api/v1/sms-codes" || route.pattern == "/api/v1/phone-sign-ins" ||
+        route.pattern == "/api/v1/tokens";
     auto const keyed =
         route.method == "POST" && !signs_in && !changes_nothing && !once_only && !of_agencies;
     EXPECT_EQ(parameters_of(contract, operation, "header").contains("Idempotency-Key"), keyed)

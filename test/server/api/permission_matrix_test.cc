@@ -98,8 +98,8 @@ class everybody_and_everything {
     add("temporary", world.sign_in("temporary"));
     add("dismissed", world.hire("dismissed"));
     world.dismiss("dismissed");
-    for (auto const* role : {"administrator", "dispatcher", "clerk", "gate", "driver", "support", "finance",
-                             "auditor", "technician", "customer"}) {
+    for (auto const* role : {"administrator", "dispatcher", "clerk", "gate", "driver", "support",
+                             "finance", "auditor", "technician", "customer"}) {
       add(role, world.hire(role, {.username = {}, .role = role}), role);
     }
     add("head-of-agency",
@@ -228,6 +228,7 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.find("/payouts/{id}") != std::string_view::npos) {
     return {{"a payout that is not there", "0123456789abcdef0123456789abcdef-1", ""}};
   }
+  if (r.pattern.contains("/passenger-calls/{id}")) return {{"no call", "first", ""}};
   if (r.pattern.contains("/customers/{id}")) {
     return {{"a customer who is not there", "0123456789abcdef", ""}};
   }

@@ -958,6 +958,7 @@ inline constexpr auto kRows = std::to_array<row>({
     {"POST", "/api/v1/admin/jobs/{name}/pause", access::staff, 200, {}, {}, "technician"},
     {"POST", "/api/v1/admin/jobs/{name}/resume", access::staff, 200, {}, {}, "technician"},
     {"POST", "/api/v1/admin/take-over", access::staff, 200},
+    {"DELETE", "/api/v1/admin/missing-sales", access::staff, 200},
     {"POST", "/api/v1/admin/clock/confirm", access::staff, 200, {}, {}, "technician"},
     {"GET", "/api/v1/admin/reports/sales", access::staff, 200, {}, {}, "finance auditor"},
     {"GET", "/api/v1/admin/reports/revenue", access::staff, 200, {}, {}, "finance auditor"},

@@ -36,8 +36,8 @@ export const recovery = {
     weight: 0.1,
     plan: (world, random) => ({ days: random.pick([30, 400]) }),
     async run(world, { days }) {
-      // A gap that could be a holiday does end holds, waiting lists and the time to choose.
-      if (days === 30 && world.open.some((booking) => booking.unpaidOrder || booking.isWaiting || booking.live.some(world.isKept))) return undefined
+      // A gap that could be a holiday does end holds and waitlist requests.
+      if (days === 30 && world.open.some((booking) => booking.unpaidOrder || booking.isWaiting)) return undefined
       await world.stage.startWithWrongClock(days * day)
       await world.readAll(world.open)
       return { everywhere: true, keepsSales: true }

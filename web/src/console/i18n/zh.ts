@@ -14,6 +14,7 @@ export default {
   copyNamed: '复制{name}',
   copied: '已复制',
   copyFailed: '无法自动复制，请手动选中后复制。',
+  missingSales: '另一台服务器售出的部分车票不在本机。查不到旅客的车票时，请先联系管理员，不要直接拒绝：名单在“上线准备”中。',
   replaced: '本服务器处于只读状态，已停止售票，这里显示的内容可能已过时。管理员可在仪表盘查看原因。',
   commonPassword: '您的密码过于常见，很容易被猜到。',
   factorSetup: {

@@ -76,6 +76,7 @@ watch(
       <UiProblem v-if="!route.meta.offline" :problem="store.problem" :retry="store.load" class="mb-4" />
       <p v-if="store.settings?.rehearsal" data-banner="rehearsal" class="mb-3 rounded-lg bg-danger-soft px-3 py-1.5 text-sm text-danger">{{ $t('c.ui.rehearsal') }}</p>
       <p v-if="store.settings?.replaced" role="alert" data-banner="replaced" class="mb-3 rounded-lg bg-danger-soft px-3 py-1.5 font-medium text-danger">{{ $t('c.ui.replaced') }}</p>
+      <p v-else-if="store.settings?.missing_sales" data-banner="missing-sales" class="mb-3 rounded-lg bg-danger-soft px-3 py-1.5 text-sm text-danger">{{ $t('c.ui.missingSales') }}</p>
       <LoadingRows v-if="!ready" />
       <SecondFactorSetup v-else-if="access.lacksSecondFactor" />
       <template v-else-if="allowed">

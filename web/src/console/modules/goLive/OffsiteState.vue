@@ -2,7 +2,7 @@
 // How far the off-site copy has come, or why this server is on standby.
 import { useIntervalFn } from '@vueuse/core'
 import { useI18n } from 'vue-i18n'
-import { post } from '@/api/client'
+import { post, remove } from '@/api/client'
 import type { Schemas } from '@/api/types'
 import { confirmAction } from '@/console/composables/confirm'
 import { useFormat } from '@/console/composables/useFormat'
@@ -30,6 +30,15 @@ async function takeOver(): Promise<void> {
     run: async () => emit('changed', await post('/admin/take-over')),
   })
 }
+
+async function dismiss(): Promise<void> {
+  await confirmAction({
+    heading: t('c.goLive.offsite.unshared.dismissHeading'),
+    text: t('c.goLive.offsite.unshared.dismissText'),
+    action: t('c.goLive.offsite.unshared.dismiss'),
+    run: async () => emit('changed', await remove('/admin/missing-sales')),
+  })
+}
 </script>
 
 <template>
@@ -44,5 +53,9 @@ async function takeOver(): Promise<void> {
     <UiNotice v-if="copy.error" tone="danger" class="wrap-anywhere">{{ t('c.goLive.offsite.failed', { reason: copy.error }) }}</UiNotice>
   </template>
   <UnsharedSales v-if="copy.unshared_sales" :sales="copy.unshared_sales" :truncated="copy.truncated" />
+  <div v-if="copy.unshared_sales && !copy.standby">
+    <p>{{ t('c.goLive.offsite.unshared.nextStep') }}</p>
+    <UiButton class="mt-2" @click="dismiss">{{ t('c.goLive.offsite.unshared.dismiss') }}</UiButton>
+  </div>
   <UiNotice v-if="copy.damage" tone="warn" class="wrap-anywhere">{{ t('c.goLive.offsite.damaged', { reason: copy.damage }) }}</UiNotice>
 </template>
