@@ -97,7 +97,7 @@ maybe_damage forge(rows& all, tamper const& t) {
       r.epoch = r.kind == row_kind::data ? before.epoch - 1 : before.epoch;
       break;
     case 2:
-      if (all.size() < 2) return std::nullopt;
+      if (all.size() < 2 || r.kind == row_kind::epoch_begin) return std::nullopt;
       r.at = before.at - milliseconds{1};
       break;
     case 3:

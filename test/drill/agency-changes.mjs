@@ -324,7 +324,7 @@ async function cancelledTrain(check, { agency, run }) {
 export async function drill(check) {
   const folder = newFolder('agency-changes')
   importLine(folder, { seats: 100, services: 2, code: stationCodes, files })
-  const server = new Server(`${folder}/data`, ...agencySettings)
+  const server = new Server(`${folder}/data`, ...agencySettings, '--clock-gap-days', '0')
   await server.start()
   const agency = new Agency(server)
   let agent, caller

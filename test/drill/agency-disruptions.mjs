@@ -272,7 +272,7 @@ export async function drill(check) {
   importLine(folder, { seats: 100, services: 2, departs: '10:00:00', code: stationCodes })
   const [mail, callbacks, clock] = [await new Inbox().start(), new Callbacks(), new Clock('2030-03-04T12:00:00+08:00')]
   await callbacks.open()
-  const server = new Server(join(folder, 'data'), ...agencySettings, ...mail.flags())
+  const server = new Server(join(folder, 'data'), ...agencySettings, ...mail.flags(), '--clock-gap-days', '0')
   server.env = clock.environment()
   await server.start()
   const agency = new DisruptedAgency(server)

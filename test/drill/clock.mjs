@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { runJob } from '../cluster/daily-job.mjs'
 import { until } from '../cluster/wait.mjs'
 import { Clock, day as oneDay, hour, removeClockFiles } from '../compat/lib/clock.mjs'
-import { Branches, errorOf } from './branch-fixture.mjs'
+import { Branches, errorOf, flight } from './branch-fixture.mjs'
 import { departureOn, order } from './client.mjs'
 import { run } from './server.mjs'
 
@@ -62,6 +62,8 @@ async function monthAhead(check, shop) {
   const held = await hold(shop)
   check('their departure sells, at the right time', held.status === 201 && Date.parse(held.body.hold_expires_at) < Date.now() + hour, held.text)
   check('and what was held meanwhile is free', (await statusOf(shop, ahead)) === 'EXPIRED')
+  const task = await shop.task(await signIn(shop, 'owner'), 'book_pnr', flight, { result: { pnr: 'HX3K9', fare: 900 } })
+  check("agencies' tasks and terminals work at the right time too", Date.parse(task.ended_at) < Date.now() + hour, JSON.stringify(task))
 }
 
 async function confirmations(check, shop) {

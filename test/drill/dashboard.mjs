@@ -88,7 +88,7 @@ async function checkAccess(check, { client, call, buyer }) {
   const partsOf = async (token) => Object.keys((await call('GET', 'admin/dashboard', undefined, token)).body).filter((name) => !['as_of', 'up_to_date'].includes(name)).join(' ')
   check('a customer is refused', (await call('GET', 'admin/dashboard', undefined, buyer)).status === 403)
   const token = await client.signIn('colleague')
-  for (const [role, parts] of [['dispatcher', 'departures load_permille waitlist unsellable'], ['technician', 'emails providers health'], ['finance', 'sales departures load_permille waitlist unsellable payments refunds providers']]) {
+  for (const [role, parts] of [['dispatcher', 'departures load_permille waitlist unsellable passenger_calls'], ['technician', 'emails providers health'], ['finance', 'sales departures load_permille waitlist unsellable payments refunds providers']]) {
     const grant = (await call('PUT', 'admin/grants', { username: 'colleague', role })).body
     const seen = await Promise.all([partsOf(token), partsOf(token), partsOf(token)])
     check(`${role} sees: ${parts}`, seen.every((each) => each === parts), seen.join(' | '))

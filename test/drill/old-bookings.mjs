@@ -21,7 +21,7 @@ export async function startProvider(folder) {
   const [file, address] = [join(folder, 'payments.toml'), `http://127.0.0.1:${link.port}`]
   writeFileSync(join(folder, 'secret'), secret)
   writeFileSync(file, `name = "Drill"\naddress = "${address}"\n[stripe]\nsecret_key = "secret"\nwebhook_secrets = "secret"\naddress = "${address}"\n`)
-  return { provider, link, flags: ['--payments', file] }
+  return { provider, link, flags: ['--payments', file, '--clock-gap-days', '0'] }
 }
 
 export async function runOn(server, daysAgo, work) {

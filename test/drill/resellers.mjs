@@ -410,6 +410,7 @@ async function refundsAndStatements(check, operator) {
 export async function drill(check) {
   const inbox = await new Inbox().start()
   const operator = new Operator(inbox)
+  operator.server.settings.push('--clock-gap-days', '0')
   importLine(operator.folder, { seats: 100, code: stationCodes, files: { 'products.toml': products } })
   await operator.start()
   try {

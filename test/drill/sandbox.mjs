@@ -172,9 +172,9 @@ export async function drill(check) {
     // Orders settle a while after their departures have closed and their keys have expired.
     const clock = new Clock(Date.now() + 30 * oneDay)
     const hasNoKeys = async ({ client }) => /^chepiao_idempotency_keys 0$/m.test((await client.call('GET', '/metrics')).text)
-    await serve('data', [], (shop) => until('the keys to expire', () => hasNoKeys(shop), { seconds: 30 }), clock)
+    await serve('data', ['--clock-gap-days', '0'], (shop) => until('the keys to expire', () => hasNoKeys(shop), { seconds: 30 }), clock)
     clock.advance(oneDay)
-    await serve('data', [], (shop) => checkPastLoad(check, shop), clock)
+    await serve('data', ['--clock-gap-days', '0'], (shop) => checkPastLoad(check, shop), clock)
 
     const feed = join(folder, 'without-fares')
     writeLine(feed, { seats: 100 })

@@ -10,6 +10,7 @@
 #include "agency/service/pnr_ownership.h"
 #include "agency/tasks/schema.h"
 #include "identity/accounts/key_keeper.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/journal/open_journal.h"
@@ -34,7 +35,7 @@ std::filesystem::path made(agency_parts const& with) {
 
 // When the last process before this one ended at the latest. The clock may have been set back.
 instant end_of_last_run(journal::log const& log, clock const& time) {
-  return log.end().seq > 0 ? std::max(time.now(), log.end().at) : instant{};
+  return log.end().seq > 0 ? std::max(time.now(), corrected(time, log.end().at)) : instant{};
 }
 
 signing::verifier_terms terms_of(agency_cloud const& all,

@@ -20,10 +20,13 @@ verifier::verifier(verifier_terms terms)
     return;
   }
   auto const& options = *terms_.log;
-  auto const known = nonce_log::read(options).value_or(
+  auto known = nonce_log::read(options).value_or(
       nonce_log::history{.remembers_from = terms_.remembers_from});
-  terms_.remembers_from = known.remembers_from;
-  for (auto const& each : known.nonces) {
+  // Later times are those of a wrong clock. They would refuse calls until they come.
+  auto const latest = std::max(terms_.remembers_from, options.now);
+  terms_.remembers_from = known.remembers_from = std::min(known.remembers_from, latest);
+  for (auto& each : known.nonces) {
+    each.at = std::min(each.at, latest);
     nonces_.restore(each.digest, each.at);
   }
   log_.emplace(options, known);

@@ -83,7 +83,7 @@ struct task_bureau::impl {
 
 task_bureau::impl::impl(parts p, bureau_options const& o)
     : given{std::move(p)},
-      time{given.time, given.log.end().at},
+      time{given.time, corrected(given.time, given.log.end().at)},
       options{o},
       db{open_bureau(given.folder / kFile, o.rebuilds_books)},
       shelf{given.files, given.folder / kSnapshots, o.rules},
@@ -143,7 +143,7 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
 
 recovered_state task_bureau::impl::begin() {
   auto const now = overrules_journal(given.time)
-                       ? given.time.now()
+                       ? time.now()
                        : journal::epoch_start_time(given.log, given.time.now(), kJournalName);
   auto out = recover(options.rules, given.log, shelf.folder(), db, books);
   out.state->resume(now);

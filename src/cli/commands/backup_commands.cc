@@ -125,7 +125,7 @@ void hand_over(std::filesystem::path const& folder,
     return;
   }
   auto const question = fmt::format(
-      "The old server last wrote to the copy at {}. Is it off for good?\n"
+      "The old server last wrote to the copy at {}. Is it permanently off?\n"
       "(旧服务器是否已永久停止？)",
       to_rfc3339_utc(copy.last_written_at));
   if (is_asked || ask_on_terminal(question).value_or(false)) {

@@ -86,7 +86,7 @@ void add_offsite_options(CLI::App& command, offsite_arguments& to) {
                      "PEM file with the certificates to trust for the endpoint");
   command.add_flag(
       "--take-over", to.takes_over,
-      "the off-site copy's old server is gone for good, so do not wait for it to stop");
+      "the off-site copy's old server is permanently gone, so do not wait for it to stop");
 }
 
 void add_take_over(CLI::App& app, std::function<int()>& run) {

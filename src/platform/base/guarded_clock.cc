@@ -151,6 +151,11 @@ bool overrules_journal(clock const& time) {
   return guarded != nullptr && guarded->overrules_journal();
 }
 
+instant corrected(clock const& time, instant recorded) {
+  auto const now = time.now();
+  return overrules_journal(time) && recorded - now > kClockTolerance ? now : recorded;
+}
+
 instant sign_in_time(clock const& time) {
   return status_of(time) == clock_status::unconfirmed ? system_time_of(time) : time.now();
 }

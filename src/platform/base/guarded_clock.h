@@ -95,6 +95,8 @@ instant system_time_of(clock const&);
 instant sure_time_of(clock const&);
 // False without a guard: a cluster's time never goes back.
 bool overrules_journal(clock const&);
+// `recorded`, or the clock's time if that corrects it.
+instant corrected(clock const&, instant recorded);
 // The time for checking one-time codes and ID tokens. While the system clock is unconfirmed it is
 // that clock's, or the person who is to confirm it could not sign in.
 instant sign_in_time(clock const&);

@@ -37,7 +37,8 @@ instant job_board::due_at(entry const& e, instant now) const {
   auto const today = midnight_(now, 0) + at;
   auto const last = today <= now ? today : midnight_(now, -1) + at;
   // A run that a wrong clock has dated ahead must not keep the job from running until then.
-  if (e.history.started_at < last || e.history.started_at > now + std::chrono::hours{1}) {
+  if (e.history.started_at > now + std::chrono::hours{1}) return last;
+  if (e.history.started_at < last) {
     return e.what.not_before ? std::max(last, e.what.not_before()) : last;
   }
   return today > now ? today : midnight_(now, 1) + at;

@@ -127,11 +127,10 @@ std::string next_step_text(draft const& d) {
     return d.say("sms.collect_refund", {{"amount", d.money(at_counter)}});
   }
   auto const amount = returned_by(d.update);
+  if (first.kind != letter_kind::train_cancelled || amount == minor_units{}) return "";
   // After a reversal less is sent, which only the booking's page has room to explain.
-  return first.kind == letter_kind::train_cancelled && amount > minor_units{} &&
-                 d.update.reversed == minor_units{}
-             ? d.say("sms.refunded", {{"amount", d.money(amount)}})
-             : "";
+  return d.update.reversed > minor_units{} ? d.say("sms.refunded_rest")
+                                           : d.say("sms.refunded", {{"amount", d.money(amount)}});
 }
 
 std::string as_sentences(draft const& d, std::vector<std::string> const& parts) {

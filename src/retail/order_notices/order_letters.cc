@@ -294,10 +294,7 @@ void order_letters::impl::add_updates(std::vector<order_news> const& all,
   for (auto& [booking, news] : groups) {
     auto update = update_of(booking, std::move(news), catalog);
     add_account_payments(update, with.orders, booking);
-    auto const offers_refund =
-        update.split.empty() && std::ranges::any_of(update.booking.journeys, [](auto const& each) {
-          return each.remedies.has_value();
-        });
+    auto const offers_refund = update.split.empty() && outbound::is_disruption(update.kind());
     if (offers_refund || std::ranges::any_of(update.split, [](auto const& to) {
           return is_provider(to.source.method);
         })) {

@@ -12,7 +12,6 @@
 #include "server/cluster/journal_position.h"
 #include "server/common/answers.h"
 #include "server/common/cluster_refusals.h"
-#include "server/common/connection_refusals.h"
 #include "server/common/json_body.h"
 #include "server/middleware/route.h"
 
@@ -32,8 +31,7 @@ void put_in_envelope(http::response& response) {
     return;
   }
   for (auto const code :
-       {refusal_code::no_leader, refusal_code::outcome_unknown, refusal_code::overloaded,
-        refusal_code::server_replaced, refusal_code::data_files_lost}) {
+       {refusal_code::no_leader, refusal_code::outcome_unknown, refusal_code::overloaded}) {
     if (response.body.contains(fmt::format(R"("code":"{}")", code.row().wire_code))) {
       auto why = cloud::wire_no_of(code);
       auto envelope =

@@ -6,7 +6,7 @@
 
 namespace chepiao::api {
 
-// Middleware that puts a gate's 503 responses into the envelope of agencies and terminals.
+// Middleware that puts the cluster's 503 responses into the envelope of agencies and terminals.
 http::handler with_envelope(http::handler);
 
 // A route to `forward` for each operation of the OpenAPI document that is not among `local`. Each

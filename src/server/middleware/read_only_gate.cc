@@ -6,8 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "server/common/answers.h"
-
 namespace chepiao::api {
 namespace {
 
@@ -25,11 +23,12 @@ bool is_open_when_read_only(contract::operation const& operation) {
 
 http::handler with_read_only_gate(contract::operation const& operation,
                                   std::function<std::optional<refusal_id>()> why,
+                                  std::function<http::response(refusal_id)> refusal_of,
                                   http::handler next) {
   if (is_open_when_read_only(operation)) return next;
-  return [why = std::move(why), next = std::move(next)](http::request&& request,
-                                                        std::unique_ptr<http::responder> reply) {
-    if (auto const code = why()) return reply->respond(refused(refusal{*code}));
+  return [why = std::move(why), refusal_of = std::move(refusal_of), next = std::move(next)](
+             http::request&& request, std::unique_ptr<http::responder> reply) {
+    if (auto const code = why()) return reply->respond(refusal_of(*code));
     next(std::move(request), std::move(reply));
   };
 }

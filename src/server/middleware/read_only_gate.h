@@ -13,6 +13,7 @@ namespace chepiao::api {
 // changes but those that an administrator needs to sign in and put that right.
 http::handler with_read_only_gate(contract::operation const&,
                                   std::function<std::optional<refusal_id>()> why,
+                                  std::function<http::response(refusal_id)> refusal_of,
                                   http::handler);
 
 }  // namespace chepiao::api

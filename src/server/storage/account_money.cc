@@ -17,6 +17,7 @@
 #include "platform/crypto/key_ring.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "platform/journal/archiving.h"
 #include "platform/journal/last_row_by.h"
 #include "platform/journal/open_journal.h"
 #include "platform/journal/replay.h"
@@ -153,6 +154,9 @@ std::string reverse_unmatched_postings(std::filesystem::path const& folder, inst
   auto const file = folder / offices::directory_store().name;
   if (!has_bytes(file)) return {};
   auto const log = journal::open_journal(folder);
+  if (!journal::missing_segments(*log).empty()) {
+    return "Sales on account are NOT CHECKED against the journal, whose archive is incomplete.\n";
+  }
   auto const from = restored_to - kPostingDelayMax;
   auto const found = unmatched_postings(
       folder, *log, journal::last_row_by(*log, from - kPostingDelayMax), from, instant::max());

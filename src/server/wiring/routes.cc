@@ -1,5 +1,6 @@
 #include "server/wiring/routes.h"
-#include "server/cluster/forwarded_routes.h"
+#include "server/agency/wire_answer.h"
+#include "server/common/answers.h"
 
 #include <functional>
 #include <utility>
@@ -261,9 +262,16 @@ std::vector<http::route> api_routes(server& s) {
         chain_of(s, is_agency_change ? s.agencies.state()->desk : shared.audit_writer);
     auto const& operation = row.operation;
     auto& route = routes.emplace_back(chain.build(std::move(row)));
-    route.handle =
-        api::with_read_only_gate(operation, s.config.facts.read_only, std::move(route.handle));
-    if (operation.has_envelope) route.handle = api::with_envelope(std::move(route.handle));
+    auto const refusal_of = [&s, has_envelope = operation.has_envelope](refusal_id code) {
+      if (!has_envelope) return api::refused(refusal{code});
+      auto why = api::cloud::wire_no_of(code);
+      auto out =
+          api::cloud::written({.code = why.code, .msg = std::move(why.msg)}, s.env.time.now());
+      out.status = 503;  // as in a cluster without a leader, so that clients try again
+      return out;
+    };
+    route.handle = api::with_read_only_gate(operation, s.config.facts.read_only, refusal_of,
+                                            std::move(route.handle));
   }
   return routes;
 }

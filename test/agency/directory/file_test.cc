@@ -88,7 +88,7 @@ void make_second_version(sql::connection& db) {
       "ALTER TABLE office_grants DROP COLUMN passed_on_by;"
       "DROP TABLE billed_months; DROP TABLE billing_payments; DROP TABLE billing_accounts;"
       "DROP TABLE sale_postings; DROP TABLE sale_customers; DROP TABLE sales_terms;"
-      "DROP TABLE deleted_terminals; PRAGMA user_version = 2");
+      "DROP TABLE restore_corrections; DROP TABLE deleted_terminals; PRAGMA user_version = 2");
 }
 
 TEST(the_file, of_the_second_version_has_rail_offices) {

@@ -362,6 +362,8 @@ TEST_F(letters_about_orders, say_that_an_offer_comes_on_top_of_a_refund) {
     return booking_email(update, world_.schedule, buyers_, {"alice@example.org", in});
   };
   EXPECT_TRUE(email_says(email(outbound::language::en), "get ¥5.00 in all"));
+  update.reversed = minor_units{100};
+  EXPECT_TRUE(email_says(email(outbound::language::en), "is not paid twice"));
   journey.legs[0].state = leg_state::lost;
   EXPECT_TRUE(email_says(email(outbound::language::en), "get ¥5.00 back on top of what"));
   EXPECT_TRUE(email_says(email(outbound::language::zh), "可另退 ¥5.00"));

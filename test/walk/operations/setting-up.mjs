@@ -37,7 +37,7 @@ export const settingUp = {
       await (isSandboxFirst ? save(world, 'sandbox', { enabled: 'false' }) : connectLiveKeys())
       world.isLive = true
       for (const voucher of world.vouchers.values()) voucher.isDead ||= voucher.isTest
-      for (const booking of bookings) if (booking.isTest && booking.cardPrice) booking.cardPrice = 0
+      for (const booking of bookings) if (booking.isTest && booking.cardPrice && !(booking.sales.get(booking.reference).lastDay < world.tally.today)) booking.cardPrice = 0
       await world.readAll(bookings)
       const { test_mode: isTestMode = false } = await world.call(null, 'GET', 'settings')
       if (isSandboxFirst) await connectLiveKeys()

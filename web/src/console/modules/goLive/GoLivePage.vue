@@ -56,7 +56,7 @@ function show(next: Connections): void {
 
 watch(missing, (steps) => {
   for (const step of steps) if (!isElsewhere(step) && step !== 'test_mode') opened[sectionFor(step)] = true
-  if (store.settings?.replaced) opened.offsite = true
+  if (store.settings?.replaced || store.settings?.missing_sales) opened.offsite = true
 }, { once: true })
 </script>
 
