@@ -80,9 +80,10 @@ export class Shell {
   }
 
   // A new server first runs its overdue daily jobs. A reader types too slowly to meet one, but the next example would.
+  // The default backup is not overdue in the first hour.
   async #waitForOverdueJobs(folder) {
     await this.run(`while true; do
-      jobs=$(chepiao jobs --data ${folder})
+      jobs=$(chepiao jobs --data ${folder} | grep -v '^backup.*waiting')
       [[ $jobs =~ 'running)'|'waiting): never ran' ]] || break
       sleep 0.05
     done`)
