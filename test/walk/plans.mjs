@@ -71,7 +71,7 @@ class Planner {
 
   /** Every trip and pass ends, and what staff do afterwards must leave the closed months alone. */
   * ending(adjustments) {
-    yield* this.steps('audit', 'readMail', 'closeShift', 'checkBooks', 'weeksLater', 'invoiceSchool', 'closeMonths', 'editTax', 'editAccounts', 'correctCount', 'schoolPays')
+    yield* this.steps('audit', 'readMail', 'wrongClock', 'closeShift', 'checkBooks', 'weeksLater', 'invoiceSchool', 'closeMonths', 'editTax', 'editAccounts', 'correctCount', 'schoolPays')
     yield* this.lateAdjustments(adjustments)
     yield* this.steps('audit', 'nextMonth', 'invoiceSchool', 'closeMonths', 'rebuild', 'checkBooks', 'verify')
   }

@@ -33,11 +33,10 @@ export const recovery = {
   },
 
   wrongClock: {
-    weight: 0.1,
-    plan: (world, random) => ({ days: random.pick([30, 400]) }),
+    weight: 0,
+    // A gap that could be a holiday does end holds, waitlist requests and watch jobs.
+    plan: ({ open, watchJobs, partyJobs = [] }) => ({ days: watchJobs.size + partyJobs.length > 0 || open.some((booking) => booking.unpaidOrder || booking.isWaiting) ? 400 : 30 }),
     async run(world, { days }) {
-      // A gap that could be a holiday does end holds and waitlist requests.
-      if (days === 30 && world.open.some((booking) => booking.unpaidOrder || booking.isWaiting)) return undefined
       await world.stage.startWithWrongClock(days * day)
       await world.readAll(world.open)
       return { everywhere: true, keepsSales: true }
