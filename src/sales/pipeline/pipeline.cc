@@ -63,13 +63,14 @@ read_request make_quote_read(Command body, pipeline::on_quote done) {
 
 pipeline::impl::impl(parts p, pipeline_options o)
     : given{std::move(p)},
-      options{o},
-      recovered{recover_from(given, o.limits)},
+      options{std::move(o)},
+      recovered{recover_from(given, options.limits)},
       state{*recovered.state},
       decider{state,
               given.log.begin_epoch(first_time(given), kWriterName).at,
-              {.batch_records_max = o.batch_records_max, .batch_bytes_max = o.batch_bytes_max}},
-      snapshots{snapshot_folder{given.files, given.snapshot_folder}, o.snapshots_kept},
+              {.batch_records_max = options.batch_records_max,
+               .batch_bytes_max = options.batch_bytes_max}},
+      snapshots{snapshot_folder{given.files, given.snapshot_folder}, options.snapshots_kept},
       on_fatal{[](std::string const& why) { journal::exit_after_failed_write(kJournalName, why); }},
       last_snapshot{given.time.now()} {
   recovered.report.epoch = given.log.end().epoch;
@@ -205,7 +206,7 @@ pipeline_figures pipeline::impl::figures() const {
 }
 
 pipeline::pipeline(parts p, pipeline_options options)
-    : impl_{std::make_unique<impl>(std::move(p), options)} {}
+    : impl_{std::make_unique<impl>(std::move(p), std::move(options))} {}
 pipeline::~pipeline() {
   stop();
 }

@@ -45,7 +45,7 @@ bool has_table(sql::connection& db, char const* name) {
 }
 
 void for_each_event(journal::log& log, std::uint64_t after, auto const& visit) {
-  journal::replay<record>(log, after, decode, [&](journal::decoded_row<record> const& row) {
+  journal::replay<chepiao::record>(log, after, chepiao::decode, [&](auto const& row) {
     for (auto const& each : row.records) {
       for (auto const& what : each.events) {
         visit(what);
