@@ -44,7 +44,7 @@ recovered_state recover_from(pipeline::parts& given, sale_limits const& limits) 
   return out;
 }
 
-// A time that the clock overrules is kept for now. The deciding thread goes back from it.
+// The epoch begins even at a time that the clock overrules. The deciding thread goes back from it.
 instant first_time(pipeline::parts const& given) {
   auto const now = given.time.now();
   return overrules_journal(given.time) ? std::max(now, given.log.end().at)
