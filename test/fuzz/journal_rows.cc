@@ -27,8 +27,8 @@ bool fits(std::optional<row> const& last, row const& next) {
     return common && next.seq == 1 && begins && next.epoch > 0 && next.prev == digest256{};
   }
   return common && next.seq == last->seq + 1 && next.prev == last->hash &&
-         (begins ? next.epoch > last->epoch : next.epoch == last->epoch) && next.at >= last->at &&
-         next.durable_seq >= last->durable_seq;
+         (begins ? next.epoch > last->epoch : next.epoch == last->epoch) &&
+         (begins || next.at >= last->at) && next.durable_seq >= last->durable_seq;
 }
 
 // A row that would fit, changed as the input says.
