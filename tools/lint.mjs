@@ -1,19 +1,18 @@
 // `./dev lint`: formatters and linters over the files added since the first release, the web's type check, and gcc.
-// gcc and clang-tidy take seconds for each file, so they skip most of what has passed before (lint/record.mjs).
+// gcc and clang-tidy take seconds for each file, so they check only some (lint/selection.mjs).
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { clangTidyUnits } from './lint/clang-tidy.mjs'
 import { gccUnits } from './lint/gcc.mjs'
-import { IncludeGraph } from './lint/includes.mjs'
-import { checkUnits } from './lint/record.mjs'
+import { checkUnits, selectUnits } from './lint/selection.mjs'
 import { compilations } from './lint/sources.mjs'
 import { root } from './test/suites.mjs'
 import { Tally } from './test/tally.mjs'
 
 const firstRelease = '003bb6a'
 const flag = { type: 'boolean', default: false }
-const { values: options } = parseArgs({ options: { list: flag, all: flag } })
+const { values: options } = parseArgs({ options: { list: flag, all: flag, since: { type: 'string' } } })
 process.chdir(root)
 
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuffer: 1 << 26 }).split('\0').filter(Boolean)
@@ -21,7 +20,8 @@ const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuff
 // A moved file is not new. A short one changes by half when its includes are rewritten, so the
 // threshold is below git's usual one.
 const added = git('diff', '-z', '--name-only', '--diff-filter=A', '--find-renames=35%', '-l0', firstRelease)
-const files = [...added, ...git('ls-files', '-z', '--others', '--exclude-standard')].filter(existsSync).sort()
+const untracked = git('ls-files', '-z', '--others', '--exclude-standard')
+const files = [...added, ...untracked].filter(existsSync).sort()
 if (options.list) {
   console.log(files.join('\n'))
 } else {
@@ -56,15 +56,16 @@ if (options.list) {
   report(`hadolint, ${containers.length} files`, run('build/lint-python/bin/hadolint', ...containers))
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
 
-  async function checkSlowly(tool, units, sample) {
-    const { changed, sampled, isClean } = await checkUnits(units, {
-      root, file: `tools/lint/passed-${tool}.txt`, sample: options.all ? units.length : sample, seed: git('rev-parse', 'HEAD')[0], report: console.log,
+  const committed = git('log', '-z', '--format=', '--name-only', options.since ? `${options.since}..` : '-200')
+  const changedFiles = [...new Set([...untracked, ...git('diff', '-z', '--name-only', 'HEAD'), ...committed])]
+  async function checkSlowly(tool, units, latest, share) {
+    const { changed, others } = selectUnits(units, {
+      changedFiles, changedMax: options.since ? Infinity : latest, others: options.all ? Infinity : share, seed: git('rev-parse', 'HEAD')[0],
     })
-    report(`${tool}, ${changed} changed and ${sampled} other units of ${units.length}`, isClean)
+    report(`${tool}, ${changed.length} changed and ${others.length} other units of ${units.length}`, await checkUnits([...changed, ...others], console.log))
   }
-  const graph = new IncludeGraph(root)
-  await checkSlowly('gcc', gccUnits(compilations('release'), graph), 2)
+  await checkSlowly('gcc', gccUnits(compilations('release')), 16, 4)
   // cmake/pch has no code of its own: it lists headers that no one target sees, and instantiates library templates.
-  await checkSlowly('clang-tidy', clangTidyUnits(cpp.filter((file) => !file.startsWith('cmake/pch/')), compilations('dev'), graph), 1)
+  await checkSlowly('clang-tidy', clangTidyUnits(cpp.filter((file) => !file.startsWith('cmake/pch/')), compilations('dev')), 8, 1)
   tally.finish()
 }

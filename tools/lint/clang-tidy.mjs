@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { root } from '../test/suites.mjs'
-import { codeFlags, writeUnit } from './sources.mjs'
+import { writeUnit } from './sources.mjs'
 
 const program = 'clang-tidy-22'
 
@@ -27,10 +27,10 @@ function findingsIn(output, files) {
 }
 
 /**
- * @param {string[]} files @param {Map<string, import('./sources.mjs').Compilation>} compiled @param {import('./includes.mjs').IncludeGraph} graph
- * @returns {import('./record.mjs').Unit[]} the largest first
+ * @param {string[]} files @param {Map<string, import('./sources.mjs').Compilation>} compiled
+ * @returns {import('./selection.mjs').Unit[]} the largest first
  */
-export function clangTidyUnits(files, compiled, graph) {
+export function clangTidyUnits(files, compiled) {
   const targets = new Map()
   for (const file of files) {
     const { target, flags } = flagsOf(file, compiled)
@@ -38,8 +38,7 @@ export function clangTidyUnits(files, compiled, graph) {
   }
   return [...targets.values()].sort((a, b) => b.own.length - a.own.length).map(({ target, flags, own }) => ({
     name: target,
-    inputs: ['.clang-tidy', 'tools/lint/clang-tidy.mjs', ...graph.reachedFrom(own)],
-    settings: [program, ...codeFlags(flags), ...own],
+    files: own,
     check: () => new Promise((resolve) => {
       const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, writeUnit(`tidy/${target}`, own), '--', ...flags]
       execFile(program, words, { maxBuffer: 1 << 28 }, (error, output) => resolve(findingsIn(output, files).join('') || error?.message))

@@ -11,9 +11,6 @@ export function writeUnit(name, files) {
   return path
 }
 
-/** @param {string[]} flags @returns {string[]} our own definitions, which are the same in every clone and on every release */
-export const codeFlags = (flags) => flags.filter((flag) => /^-D(CHEPIAO|NDEBUG|_|BOOST_ASIO)[^/]*$/.test(flag))
-
 /**
  * `flags` leave out the precompiled header, so that a missing include shows.
  * @typedef {{ target: string, batch: string, flags: string[], warnings: string[] }} Compilation
