@@ -39,8 +39,6 @@ export default async function ({ open, step, t, server, language }) {
     await field(t('c.setup.operator.name')).waitFor()
     const checkedPreset = () => page.locator('[name=preset]:checked').inputValue()
     await field(t('c.setup.operator.currency')).selectOption('CNY')
-    assert.equal(await checkedPreset(), 'china-railway')
-    await field(t('c.setup.operator.currency')).selectOption('EUR')
     assert.equal(await checkedPreset(), 'coach')
     await page.locator('[name=preset][value=rail]').check()
     await owner.inspect('operator')

@@ -23,9 +23,7 @@ const draft = useWorkingDraft()
 const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 
 const presets = ['coach', 'rail', 'china-railway'] as const
-// It follows the currency until somebody chooses one.
-const chosenPreset = ref<Operator['preset']>()
-const preset = computed((): Operator['preset'] => chosenPreset.value ?? (form.values.currency === 'CNY' ? 'china-railway' : 'coach'))
+const preset = ref<Operator['preset']>()
 
 const form = useForm(
   { name: '', currency: localZone === 'Asia/Shanghai' ? 'CNY' : '', zone: localZone, country: countryOf(localZone) ?? '' },
@@ -41,7 +39,7 @@ const form = useForm(
 const saved = useResource(async (signal) => {
   const network = await draft.get('network', undefined, signal)
   if (network.edit !== null) form.reset({ name: network.name, currency: network.currency, zone: network.zone, country: network.country ?? countryOf(network.zone) ?? '' })
-  chosenPreset.value = network.preset
+  preset.value = network.preset ?? 'coach'
   return network
 })
 
@@ -70,7 +68,7 @@ const zones = computed(() => zoneOptions(form.values.zone))
           <legend class="mb-1 text-sm text-muted">{{ $t('c.setup.preset.label') }}</legend>
           <div class="grid gap-3 sm:grid-cols-3">
             <label v-for="each in presets" :key="each" class="flex gap-3 rounded-[10px] border border-line-strong px-4 py-3 has-checked:border-rail has-checked:bg-rail-soft">
-              <input type="radio" name="preset" :value="each" :checked="preset === each" class="mt-1 size-4 shrink-0" @change="chosenPreset = each" />
+              <input type="radio" name="preset" :value="each" :checked="preset === each" class="mt-1 size-4 shrink-0" @change="preset = each" />
               <span>
                 <span class="block font-medium">{{ $t(`c.setup.preset.names.${each}`) }}</span>
                 <span class="block text-sm">{{ $t(`c.setup.preset.hints.${each}`) }}</span>
