@@ -281,6 +281,7 @@ schemas:
       allowed: {type: boolean}
       fee: {$ref: Money}
       to_return: {$ref: Money, description: Of a refund.}
+      already_returned: {$ref: Money, description: "The part of `to_return`, if any, that the buyer has from a chargeback or a refund at the provider."}
       lost_discount: {$ref: Money, description: "Of a refund: the part of `fee`, if any, that pays back a discount on the tickets that stay."}
       until: {type: string, format: date-time, description: "Until when it is allowed at this fee, by the times expected now."}
       refusal:

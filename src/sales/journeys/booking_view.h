@@ -98,7 +98,8 @@ struct ticket_action {
   minor_units fee{};
   minor_units reclaimed{};  // the part of it that is a lost discount
   minor_units to_return{};
-  instant until{};  // the end of this fee, by the times expected now
+  minor_units already_returned{};  // the part of it that the buyer has from reversals
+  instant until{};                 // the end of this fee, by the times expected now
 };
 
 struct ticket_actions {

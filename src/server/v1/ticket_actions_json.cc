@@ -31,6 +31,9 @@ contract::TicketActions actions_of_ticket_json(public_context const& c,
     }
     if (&action != &actions.extras) out.fee = contract::money(action->fee, order.money);
     if (&action == &actions.refund) out.to_return = contract::money(action->to_return, order.money);
+    if (action->already_returned > minor_units{}) {
+      out.already_returned = contract::money(action->already_returned, order.money);
+    }
     if (action->reclaimed > minor_units{}) {
       out.lost_discount = contract::money(action->reclaimed, order.money);
     }

@@ -468,6 +468,9 @@ TEST_P(platform_refund, of_a_small_part_is_deducted_from_a_later_refund) {
   EXPECT_EQ(text_at(client.post("/api/v1/orders/" + order + "/refund-quotes", "{}", as(wei, "q")),
                     "/already_returned/amount"),
             "500");
+  EXPECT_EQ(text_at(client.get("/api/v1/bookings/" + order, as(wei)),
+                    "/actions/0/refund/already_returned/amount"),
+            "500");
   ASSERT_EQ(refund("{}").status, 200);
   let_cashier_work();
   EXPECT_EQ(kept(), 0);

@@ -87,6 +87,7 @@ class action_finder {
     return ticket_action{.fee = cost.fee,
                          .reclaimed = cost.reclaimed,
                          .to_return = cost.to_return,
+                         .already_returned = cost.already_returned,
                          .until = is_free ? end_of_right() : periods_.refunds.front().until};
   }
 

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { TicketAction, TicketActions } from '@/api/types'
 import { isOffered, type ActionKind } from '@/features/itinerary/openTickets'
 import { ownFee } from '@/features/itinerary/ownFee'
+import { stillToReturn } from '@/features/order/stillToReturn'
 import { productText as pt } from '@/features/product/productText'
 import { listText, money } from '@/i18n/format'
 import { nameOf, reasonText } from '@/i18n/serverTexts'
@@ -24,7 +25,7 @@ function textOf(action: TicketAction): string {
   // The text of `past_date` asks a buyer to choose another day.
   if (!allowed) return refusal && refusal.code !== 'past_date' ? reasonText({ zh: refusal.detail_zh, en: refusal.detail }, refusal.code) : t('terms.notAllowed')
   return [
-    toReturn && t('terms.amountBack', { amount: money(toReturn) }),
+    toReturn && t('terms.amountBack', { amount: money(stillToReturn({ ...action, to_return: toReturn })) }),
     fee && (fee.amount ? t('terms.feeAmount', { amount: money(fee) }) : t('terms.noFee')),
     lostDiscount && pt('refund.lostDiscount', { amount: money(lostDiscount) }),
     until && t('terms.before', { time: deadline(until) }),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Quote } from '@/api/types'
 import { agencyFunds, shareName } from '@/features/order/refundShare'
+import { stillToReturn } from '@/features/order/stillToReturn'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 
@@ -24,9 +25,13 @@ const access = useAccessStore()
       <dt class="text-muted">{{ $t('c.counter.returnedDiscount') }}</dt>
       <dd>{{ money(quote.returned_discount) }}</dd>
     </template>
+    <template v-if="quote.already_returned">
+      <dt class="text-muted">{{ $t('c.counter.alreadyReturned') }}</dt>
+      <dd>{{ money(quote.already_returned) }}</dd>
+    </template>
     <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
-    <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
-    <template v-for="(share, index) in quote.refunded_to" :key="index">
+    <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : stillToReturn(quote)) }}</dd>
+    <template v-for="(share, index) in quote.already_returned ? [] : quote.refunded_to" :key="index">
       <dt class="ps-4 wrap-anywhere text-muted">{{ reseller && share.tender?.code === agencyFunds && !access.isReseller ? $t('c.resellers.collectsAt', { name: reseller }) : shareName(share, $t) }}</dt>
       <dd>{{ money(share.amount) }}</dd>
     </template>

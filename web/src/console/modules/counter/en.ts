@@ -198,6 +198,7 @@ export default {
   lostDiscount: 'Of which discount lost on other tickets',
   toPay: 'To pay',
   toReturn: 'To refund',
+  alreadyReturned: 'Already returned by the bank or provider',
   alreadyDue: 'Still due from earlier refunds',
   includesDue: 'This includes {amount} that was still due from earlier refunds.',
   handOver: 'Hand over in cash',

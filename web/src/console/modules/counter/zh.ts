@@ -196,6 +196,7 @@ export default {
   lostDiscount: '其中收回其余车票的优惠',
   toPay: '应补',
   toReturn: '应退',
+  alreadyReturned: '银行或支付平台已退回',
   alreadyDue: '另有此前待退款',
   includesDue: '其中 {amount} 为此前尚未领取的退款。',
   handOver: '请退给旅客现金',
