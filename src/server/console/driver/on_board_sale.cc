@@ -142,7 +142,17 @@ result<order_response> sell_on_board(request_context const& c,
   auto const held = TRY(hold_on_board(c, order, is_on_sale ? exact_cost(total) : kRepeatOnly));
   // A replayed hold looks unpaid, and paying for that would open a new shift after a closed one.
   auto const before = TRY(load_staff_order(c, held.order.order));
-  auto const paid = TRY(take_counter_payment(c, before.order, std::move(tenders)));
+  auto payment_taken = take_counter_payment(c, before.order, std::move(tenders));
+  // The driver never learns of the hold, so nobody else would free its seats and rides.
+  if (!payment_taken && row_of(payment_taken.error().code).http_status < 500) {
+    auto const cancellation =
+        cancel_order{.order = before.order.order, .account = before.order.account};
+    if (auto const done = submit_boarding_command(c, cancellation, "cancel"); !done) {
+      spdlog::warn("the refused sale {} keeps its seats until it expires: {}",
+                   to_text(before.order.order), row_of(done.error().code).wire_code);
+    }
+  }
+  auto const paid = TRY(std::move(payment_taken));
   TRY(check_sale_in(c, paid.order));
   auto const sold = TRY(load_staff_order(c, held.order.order));
   return order_response{masked_order_json(c, sold.order), decision_headers(c, paid)};
