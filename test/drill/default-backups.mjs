@@ -1,6 +1,6 @@
 // An installation whose owner has set up nothing about backups, and restores at a terminal.
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { day } from '../compat/lib/clock.mjs'
@@ -46,6 +46,16 @@ export async function drill(check, { skip }) {
     const { name } = await until('a backup', async () => (await operator.must('head', 'GET', 'admin/backups')).backups[0])
     check('the next night has made a backup, which is clean', run('verify', '--data', join(server.data, 'backups', name)).code === 0)
     checkRestores(check, folder, join(server.data, 'backups', name))
+
+    const lastBackup = () => run('jobs', '--data', server.data).out.match(/^.*backup.*$/m)[0]
+    const before = lastBackup()
+    await operator.restart(() => {
+      renameSync(server.data, join(folder, 'lost'))
+      run('backup', join(folder, 'kept'), '--data', join(folder, 'lost'))
+      run('restore', join(folder, 'kept'), '--data', server.data)
+    })
+    await until('a backup of the restored server', async () => (await operator.must('head', 'GET', 'admin/backups')).backups[0])
+    check("a restored server does not count on the lost one's backup", before.includes(name) && !lastBackup().includes(name), before + lastBackup())
   } finally {
     await operator.stop()
     removeFolder(folder)

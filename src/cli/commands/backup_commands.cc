@@ -14,8 +14,10 @@
 #include "platform/base/clock.h"
 #include "platform/base/file_descriptor.h"
 #include "platform/base/io.h"
+#include "platform/base/large_file.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
+#include "platform/runtime/job_record.h"
 #include "server/control/control.h"
 #include "server/control/restore_report.h"
 #include "server/offsite/writer_claim.h"
@@ -255,6 +257,11 @@ std::string finish_restore(std::filesystem::path const& data_folder,
   write_restore_record(data_folder, record);
   append_to_restore_report(data_folder, summary);
   std::filesystem::remove(data_folder / "alerts");  // so that this server announces its own
+  // The last backup may have been lost with the old server, so this one makes its own.
+  if (auto jobs = read_job_histories(local_files(), data_folder / "jobs"); !jobs.empty()) {
+    jobs["backup"] = {.is_paused = jobs["backup"].is_paused, .said = {}};
+    local_files().write_atomic(data_folder / "jobs", to_bytes(jobs));
+  }
   std::filesystem::remove(data_folder / kUnfinishedRestore);
   auto payments = std::string{};
   try {

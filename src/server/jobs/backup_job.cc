@@ -6,6 +6,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/guarded_clock.h"
 #include "server/storage/backup_repository.h"
 #include "server/storage/partial_backup.h"
 #include "server/storage/storage_error.h"
@@ -60,6 +61,10 @@ std::string make_backup(daily_work const& with) {
         all.path().string(), foreign.size(), foreign.front());
   }
   all.remove_unfinished();
+  // Whoever restores takes the last name for the newest backup.
+  if (overrules_journal(with.time) && status_of(with.time) == clock_status::ok) {
+    all.correct_dates(with.time.now());
+  }
   if (with.backups.get().is_default) require_room_beside_data(with.data_folder);
   auto const place = back_up_under_free_name(with, all);
   repository.rotate(with.time.now(), place);

@@ -88,6 +88,17 @@ void backup_folder::remove_unfinished() const {
   }
 }
 
+void backup_folder::correct_dates(instant now) const {
+  auto at = now;
+  for (auto const& name : names()) {
+    if (time_of(name) <= now + std::chrono::hours{1}) return;
+    do {
+      at -= seconds{1};
+    } while (exists(place_for(at)));
+    std::filesystem::rename(folder_ / name, place_for(at));
+  }
+}
+
 // Half deleted under its own name, it would pass for another installation's and stay.
 void backup_folder::remove(std::string const& name) const {
   auto const partial = clear_partial_backup(folder_ / name);

@@ -27,6 +27,8 @@ class backup_folder {
   static instant time_of(std::string name);        // of one of names()
   // Removes what interrupted ones left.
   void remove_unfinished() const;
+  // Names those that a wrong clock has dated ahead by the seconds before `now`.
+  void correct_dates(instant now) const;
   void remove(std::string const& name) const;
 
  private:

@@ -32,6 +32,15 @@ TEST_F(nightly_backups, are_named_by_when_they_were_made) {
             "chepiao-2026-12-17T190000Z");
 }
 
+TEST_F(nightly_backups, get_earlier_names_after_a_wrong_clock) {
+  make("chepiao-2026-12-16T190000Z");
+  make("chepiao-2026-12-17T185959Z");
+  make("chepiao-2027-01-16T190000Z");
+  backups_.correct_dates(*parse_rfc3339("2026-12-17T19:00:00Z"));
+  EXPECT_EQ(names(), (std::set<std::string>{"chepiao-2026-12-16T190000Z", "chepiao-2026-12-17T185958Z",
+                                            "chepiao-2026-12-17T185959Z"}));
+}
+
 TEST_F(nightly_backups, touch_nothing_that_is_none) {
   for (auto const* name : {"chepiao-1.4", "chepiao-data", "chepiao-2026-12-17", "photos.partial"}) {
     make(name);
