@@ -209,9 +209,9 @@ schemas:
     properties:
       status:
         type: string
-        enum: [ok, unconfirmed, behind, changed]
+        enum: [ok, unconfirmed, behind, changed, doubtful]
         description: "`unconfirmed`: the system clock is implausibly far ahead, and nothing is sold. `behind`: it is before the journal's end.
-          `changed`: it was set while the server ran, and the server does not follow it."
+          `changed`: it was set while the server ran, and the server does not follow it. `doubtful`: it is over a week after the last run, and scheduled work waits."
       system_time: {type: string, format: date-time}
       server_time: {type: string, format: date-time, description: The time that the server uses.}
 

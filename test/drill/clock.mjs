@@ -1,9 +1,11 @@
 // Starts with a wrong clock: what they leave behind, and how the server comes back.
+import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { runJob } from '../cluster/daily-job.mjs'
 import { until } from '../cluster/wait.mjs'
 import { Clock, day as oneDay, hour, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Branches, errorOf, flight } from './branch-fixture.mjs'
+import { Office } from './catalog-drafts.mjs'
 import { departureOn, order } from './client.mjs'
 import { run } from './server.mjs'
 
@@ -66,6 +68,28 @@ async function monthAhead(check, shop) {
   check("agencies' tasks and terminals work at the right time too", Date.parse(task.ended_at) < Date.now() + hour, JSON.stringify(task))
 }
 
+async function scheduledWork(check, shop) {
+  const ask = async (name, ...request) => (await signIn(shop, name)).ok(...request)
+  const at = new Date(Date.now() + 3 * oneDay).toISOString()
+  const { token } = await signIn(shop, 'boss')
+  const draft = await Object.assign(new Office(shop.folder), { client: shop.client, token }).draft('Next week')
+  await draft.put('/network', { ...(await draft.get('/network')).body, edit: undefined, name: 'Renamed' })
+  assert.equal((await draft.activate({ at })).status, 202)
+  await ask('owner', 'POST', 'agency/schedules', { name: 'Once', times: at, task: { type: 'extract_pnr', params: { pnr: 'HX3K9' } } })
+
+  await restart(shop, 30 * oneDay)
+  const { status } = await clockOf(shop)
+  await runJob(shop.server, 'backup')
+  check('a month ahead, the dashboard asks to check the date, and no daily job deletes anything', status === 'doubtful' && !/job (retention|agencies)/.test(shop.server.output), status + shop.server.output)
+  await restart(shop, 0)
+  const { state } = (await ask('boss', 'GET', 'admin/catalog/drafts')).drafts.find(({ name }) => name === 'Next week')
+  const [schedule] = (await ask('owner', 'GET', 'agency/schedules')).schedules
+  check('a scheduled draft and an agency schedule still wait for their day', state === 'scheduled' && schedule.last_at === null, JSON.stringify([state, schedule]))
+  const made = await runJob(shop.server, 'backup')
+  const [newest] = (await ask('boss', 'GET', 'admin/backups')).backups
+  check('the backup at the top of the list is the newest', made.includes(newest.name), `${made} ${newest.name}`)
+}
+
 async function confirmations(check, shop) {
   const held = (await hold(shop)).body
   await restart(shop, 100 * oneDay)
@@ -89,6 +113,7 @@ export async function drill(check) {
     await yearsAhead(check, shop, await shop.owner.ok('POST', 'orders', shop.order()))
     await hoursAhead(check, shop)
     await monthAhead(check, shop)
+    await scheduledWork(check, shop)
     await confirmations(check, shop)
     await shop.server.stop()
     check('both journals verify', shop.server.verify('--all').clean)

@@ -30,15 +30,14 @@ const describe = (ticket) =>
 const sold = ({ id, price, fare, extras: codes, nonRefundable }) => [id, price, fare, codes, nonRefundable]
 
 const isBefore = (ticket, stop, other) => stopIndex(ticket.service, stop) < stopIndex(ticket.service, other)
-const wasInOtherVehicle = ({ swaps }, ticket) => swaps.has(runOf(ticket)) && !isBefore(ticket, swaps.get(runOf(ticket)).at, ticket.to)
 /** The tickets that a step has sold or moved, without the parts of a divided one that stay on its coach. */
 const newlyPlaced = (event) => newlyHeld(event).filter((ticket) =>
   !(ticket.partOf && event.byOperator && event.before.tickets.some((old) => ticket.replaces.includes(old.id) && runOf(old) === runOf(ticket))))
 
 const stock = {
   'a seat is sold once': {
-    eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => ticket.seat && !wasInOtherVehicle(tally, ticket)), (ticket) =>
-      tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket) && !wasInOtherVehicle(tally, other))
+    eachBooking: (event, { tally }) => first(newlyHeld(event).filter((ticket) => ticket.seat && !tally.wasInOtherVehicle(ticket)), (ticket) =>
+      tally.held(ticket).some((other) => other.id !== ticket.id && other.seat === ticket.seat && overlaps(other, ticket) && !tally.wasInOtherVehicle(other))
       && `${ticket.seat} on ${rideText(ticket)} is taken`),
   },
   "an extra's seat goes to its holder first, and to anybody else last": {
@@ -102,7 +101,7 @@ const misListed = ({ ride: { from, to, day }, via = 'shop', listing }, { tally }
   const row = listing.find(({ service }) => service === ride.service)
   if (!tally.isSoldBy(ride, via)) return row?.free > 0 && `${rideText(ride)} is listed with seats`
   if (!row) return `${rideText(ride)} is not listed`
-  return below('seats', row.free, tally.certainSeats(ride)) || above('seats', row.free, tally.freeSeats(ride).length)
+  return below(`seats of ${rideText(ride)}`, row.free, tally.certainSeats(ride)) || above(`seats of ${rideText(ride)}`, row.free, tally.freeSeats(ride).length)
     || (row.departs && differs(`time of ${rideText(ride)}`, row.departs, tally.departs(ride)))
     || (row.free > 0 && differs(`price of ${rideText(ride)}`, row.price, listPrice({ ...ride, type: 'adult', fare: 'standard', rate: rateOf(tally.edition, ride) })))
 })

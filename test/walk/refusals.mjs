@@ -6,8 +6,11 @@ import { listPrice, reachesMinimum, refundPercent, ticketsFor } from './prices.m
 const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => test(tally, ride, request))
 const someGiven = (test) => ({ tally }, { given = [] }) => given.some((ticket) => test(tally, ticket))
 const hasPass = (_, { party }) => party.some((person) => person.hasPass || person.pass)
-// An infant whose tickets are changed without an adult's needs a seat.
-const withoutLaps = (party) => (party.some((person) => !person.lap && person.type !== 'child') ? party : party.map((person) => ({ ...person, lap: false })))
+// Each adult has one lap, so an infant whose tickets are changed without an adult's needs a seat.
+function withoutLaps(party) {
+  let laps = party.filter((person) => !person.lap && person.type !== 'child').length
+  return party.map((person) => ({ ...person, lap: person.lap && laps-- > 0 }))
+}
 const noSeats = someRide((tally, ride, { party, via }) => !tally.hasSeats(ride, withoutLaps(party), channels[via].isCounter))
 const hasLeft = someGiven((tally, ticket) => tally.hasLeft(ticket))
 // A connection that only a delay makes possible is not sold.

@@ -32,7 +32,7 @@ function readOptions() {
 }
 
 async function report(stage, failure, seed, { script, year, out, replays }) {
-  console.log(`FAILED ${script ? 'script' : `seed ${seed}`}, step ${failure.script.at(-1).n}: ${failure.kind}`)
+  console.log(`FAILED ${script ? 'script' : `seed ${seed}`}, step ${failure.script.at(-1).n}${failure.booking ? `, booking ${failure.booking}` : ''}: ${failure.kind}`)
   const small = script ? failure : await shrink(stage, failure, replays)
   const lines = [`# ${small.kind}`, ...small.text.split('\n').map((line) => `# ${line}`), ...small.script.map((step) => JSON.stringify(step))]
   console.log(lines.map((line) => `  ${line}`).join('\n'))

@@ -5,6 +5,7 @@ import { cpSync, rmSync } from 'node:fs'
 import https from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { finishDueJobs } from '../cluster/daily-job.mjs'
 import { reservePorts } from '../cluster/ports.mjs'
 import { Clock, removeClockFiles } from '../compat/lib/clock.mjs'
 import { Client } from '../drill/client.mjs'
@@ -158,6 +159,7 @@ export class Stage {
     await this.stop('kill')
     this.clock.advance(ahead)
     await this.#start([])
+    await finishDueJobs(this.server)
     await this.stop('stop')
     this.clock.advance(-ahead)
     await this.#start()

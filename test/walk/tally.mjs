@@ -61,6 +61,7 @@ export class Tally {
   /** Whether the ticket can be travelled. */
   carries = (ticket) => this.runs(ticket) && !ticket.isUnseated
   seatsOf = (run) => this.swaps.get(runOf(run))?.seats ?? seats
+  wasInOtherVehicle = (ride) => this.swaps.has(runOf(ride)) && stopIndex(ride.service, ride.to) <= stopIndex(ride.service, this.swaps.get(runOf(ride)).at)
   timeLeft = (ride) => this.departs(ride) - this.now()
   /** Refund terms count from it, and an early coach does not shorten them. */
   deadline = (ride) => Math.max(this.departs(ride), this.scheduled(ride, ride.from))
@@ -108,7 +109,7 @@ export class Tally {
 
   freeSeats(ride) {
     if (this.blocked.has(runOf(ride))) return []
-    const taken = this.held(ride).filter((ticket) => overlaps(ticket, ride)).map((ticket) => ticket.seat)
+    const taken = this.held(ride).filter((ticket) => overlaps(ticket, ride) && !this.wasInOtherVehicle(ticket)).map((ticket) => ticket.seat)
     return this.seatsOf(ride).filter((seat) => !taken.includes(seat))
   }
 

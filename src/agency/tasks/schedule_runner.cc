@@ -7,6 +7,7 @@
 
 #include "agency/tasks/where.h"
 #include "platform/base/bytes.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/db/values.h"
 
 namespace chepiao::bureau {
@@ -56,8 +57,12 @@ void schedule_runner::find_next() {
   next_ = query.step() ? std::optional{value_at<instant>(query, 0)} : std::nullopt;
 }
 
+std::optional<instant> schedule_runner::next_due() const {
+  return is_in_doubt(given_.time) ? std::nullopt : next_;
+}
+
 void schedule_runner::look(instant now) {
-  if (!next_ || *next_ > now) {
+  if (next_due().value_or(instant::max()) > now) {
     return;
   }
   auto const due = rows_of<schedule_row>(

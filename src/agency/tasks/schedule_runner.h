@@ -8,6 +8,7 @@
 #include "agency/tasks/publisher.h"
 #include "agency/tasks/schedule_desk.h"
 #include "agency/tasks/writer.h"
+#include "platform/base/clock.h"
 #include "platform/crypto/cipher.h"
 
 namespace chepiao::bureau {
@@ -29,12 +30,13 @@ class schedule_runner final : public chore {
     cipher const& seal;
     schedule_clerk& clerk;
     time_zones const& zones;
+    clock const& time;
   };
   schedule_runner(writer&, publisher&, parts);
 
   void find_next();  // the writer's thread; after any change
 
-  std::optional<instant> next_due() const override { return next_; }
+  std::optional<instant> next_due() const override;
   void look(instant now) override;
 
  private:

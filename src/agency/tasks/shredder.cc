@@ -6,6 +6,7 @@
 
 #include "agency/tasks/disruption_store.h"
 #include "agency/tasks/papers.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/db/values.h"
 
 namespace chepiao::bureau {
@@ -39,11 +40,12 @@ void drop_uploads(sql::connection& db, instant before) {
 
 }  // namespace
 
-shredder::shredder(writer& w, seconds kept) : writer_{w}, kept_{kept} {}
+shredder::shredder(writer& w, seconds kept, clock const& time) : writer_{w}, kept_{kept}, time_{time} {}
 
 void shredder::look(instant now) {
   if (now >= next_) {
     next_ = now + kEvery;
+    if (is_in_doubt(time_)) return;
     writer_.write([this, now] { shred(now); });
   }
 }

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "agency/tasks/writer.h"
+#include "platform/base/clock.h"
 
 namespace chepiao::bureau {
 
@@ -10,7 +11,7 @@ namespace chepiao::bureau {
 // at a time; also parts of results that nobody reported within a day.
 class shredder final : public chore {
  public:
-  shredder(writer&, seconds kept);
+  shredder(writer&, seconds kept, clock const&);
 
   std::optional<instant> next_due() const override { return next_; }
   void look(instant now) override;
@@ -20,6 +21,7 @@ class shredder final : public chore {
 
   writer& writer_;
   seconds kept_;
+  clock const& time_;
   instant next_{};
 };
 

@@ -231,6 +231,11 @@ std::optional<instant> letter_rows::next_after(instant now) {
   return next_.step() ? std::optional{instant_in(next_, 0)} : std::nullopt;
 }
 
+void letter_rows::make_due_if_dated_ahead(instant now) {
+  run_once(db_, "UPDATE letters SET next_at = ? WHERE state = 0 AND next_at > ?", in_sql(now),
+           in_sql(now + std::chrono::hours{6}));
+}
+
 void letter_rows::make_all_due(delivery_lane lane, instant now) {
   db_.execute(
       fmt::format("UPDATE letters SET next_at = {0} "

@@ -59,6 +59,8 @@ class letter_rows {
   // When the next of those that were postponed may be.
   std::optional<instant> next_after(instant now);
   void make_all_due(delivery_lane, instant now);
+  // Those that a wrong clock has put off for longer than any retry.
+  void make_due_if_dated_ahead(instant now);
   std::vector<letter_row> of_topic(std::int64_t);  // oldest first
   // Those below `before`, newest first.
   std::vector<letter_row> page(letter_state, std::uint64_t before, std::size_t limit);

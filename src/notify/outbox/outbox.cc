@@ -18,6 +18,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sql.h"
 #include "platform/i18n/operator_translations.h"
@@ -239,7 +240,8 @@ bool outbox::impl::commit_requests() {
     addresses.swap(verdicts->is_refused);
   }
   auto const now = time.now();
-  auto const is_tidying = now >= tidied_at + kTidyEvery;
+  auto const may_be_corrected = tidied_at == instant{} || now < tidied_at;
+  auto const is_tidying = may_be_corrected || now >= tidied_at + kTidyEvery;
   auto outcomes = std::vector<result<void>>{};
   auto const changes = [&] {
     for (auto& request : batch) {
@@ -248,7 +250,8 @@ bool outbox::impl::commit_requests() {
     for (auto const& [key, is_refused] : addresses) {
       is_refused ? queue.rows().add_bounce(key, now) : queue.rows().remove_bounce(key);
     }
-    if (is_tidying) {
+    if (may_be_corrected) queue.rows().make_due_if_dated_ahead(now);
+    if (is_tidying && !is_in_doubt(time)) {
       queue.rows().remove_bounces_before(now - kBounceKept);
       remove_ended_calls(queue.rows().connection(), now);
       queue.rows().remove_ended(letter_state::sent, now - kSentKept);

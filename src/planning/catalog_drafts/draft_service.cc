@@ -16,6 +16,7 @@
 #include "planning/catalog_versions/import_report_json.h"
 #include "planning/catalog_versions/refusals.h"
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/text/utf8.h"
 #include "sales/command/refusals.h"
 
@@ -484,7 +485,7 @@ draft_result<void> draft_service::activate_due() {
 milliseconds draft_service::on_timer() {
   feeds_.drop_stale();
   auto const next = next_scheduled();
-  if (!next) {
+  if (!next || is_in_doubt(time_)) {
     return milliseconds::max();
   }
   auto const wait = std::max(next->schedule->at, retry_at_.load()) - time_.now();

@@ -16,7 +16,7 @@ constexpr auto kClockTolerance = std::chrono::minutes{1};
 
 std::string_view name_of(clock_status status) {
   constexpr auto kNames =
-      std::to_array<std::string_view>({"ok", "unconfirmed", "behind", "changed"});
+      std::to_array<std::string_view>({"ok", "unconfirmed", "behind", "changed", "doubtful"});
   return enum_entry(kNames, status);
 }
 
@@ -38,6 +38,7 @@ void guarded_clock::check_against(recorded_times recorded, std::chrono::days gap
   sure_ = known.sure - checked_at_;
   claimed_ = known.claimed - checked_at_;
   claimed_at_ = checked_at_ - known.claimed_for;
+  has_leapt_ = known.has_leapt;
   is_believed_ = false;
   if (judge(system_.now()) == clock_status::ok) {
     believe();
@@ -49,13 +50,18 @@ clock_status guarded_clock::judge(instant system) const {
   if (system < std::min(recorded_.journal_end, sure) - kClockTolerance) {
     return clock_status::behind;
   }
-  auto const gap = system - recorded_.last_run - (stopwatch_.elapsed() - checked_at_);
-  return gap_max_.count() > 0 && gap > gap_max_ ? clock_status::unconfirmed : clock_status::ok;
+  return gap_max_.count() > 0 && system - time_without_gap() > gap_max_ ? clock_status::unconfirmed
+                                                                        : clock_status::ok;
+}
+
+instant guarded_clock::time_without_gap() const {
+  return recorded_.last_run + (stopwatch_.elapsed() - checked_at_);
 }
 
 void guarded_clock::believe() const {
   auto const lock = std::lock_guard{mutex_};
   if (!is_believed_) {
+    if (is_checked_ && system_.now() - time_without_gap() > kClockLeap) has_leapt_ = true;
     believed_.emplace(system_, stopwatch_, on_jump_);
     is_believed_ = true;
   }
@@ -76,10 +82,14 @@ clock_evidence guarded_clock::review() {
   auto const sure = sure_.load() + elapsed;
   auto const system = system_.now();
   auto const is_plausible = system >= sure - kClockTolerance && system - before <= gap_max_;
-  auto const is_in_doubt = before - sure_time() > kClockTolerance;
+  auto const is_on_probation = before - sure_time() > kClockTolerance;
   // As when a time service sets the clock soon after the machine has started.
-  if (state == clock_status::changed && is_in_doubt && is_plausible) believed_->follow();
+  if (state == clock_status::changed && is_on_probation && is_plausible) {
+    if (system - before > kClockLeap) has_leapt_ = true;
+    believed_->follow();
+  }
 
+  auto const was_believed = is_believed_.load();
   auto const offset = now() - elapsed;
   auto const lock = std::lock_guard{mutex_};
   auto const is_refuted = offset < claimed_ - kClockTolerance;
@@ -94,7 +104,12 @@ clock_evidence guarded_clock::review() {
     claimed_ = std::max(sure_.load(), offset);
     claimed_at_ = elapsed;
   }
-  return {sure_.load() + elapsed, claimed_ + elapsed, elapsed - claimed_at_};
+  if (offset - sure_.load() <= kClockLeap && was_believed) has_leapt_ = false;
+  return {sure_.load() + elapsed, claimed_ + elapsed, elapsed - claimed_at_, has_leapt_};
+}
+
+bool guarded_clock::is_in_doubt() const {
+  return has_leapt_ && now() - sure_time() > kClockLeap;
 }
 
 instant guarded_clock::sure_time() const {
@@ -110,7 +125,7 @@ instant guarded_clock::now() const {
       return system;
     }
     if (status == clock_status::unconfirmed) {
-      return recorded_.last_run + (stopwatch_.elapsed() - checked_at_);
+      return time_without_gap();
     }
     believe();
   }
@@ -126,9 +141,10 @@ clock_status guarded_clock::status() const {
     return judge(system_.now());
   }
   // Without a jump the two agree, and a command need not read them.
-  return jumps() > 0 && std::chrono::abs(system_.now() - now()) > kClockTolerance
-             ? clock_status::changed
-             : clock_status::ok;
+  if (jumps() > 0 && std::chrono::abs(system_.now() - now()) > kClockTolerance) {
+    return clock_status::changed;
+  }
+  return is_in_doubt() ? clock_status::doubtful : clock_status::ok;
 }
 
 clock_status status_of(clock const& time) {
@@ -144,6 +160,11 @@ instant system_time_of(clock const& time) {
 instant sure_time_of(clock const& time) {
   auto const* const guarded = dynamic_cast<guarded_clock const*>(&time);
   return guarded != nullptr ? guarded->sure_time() : time.now();
+}
+
+bool is_in_doubt(clock const& time) {
+  auto const* const guarded = dynamic_cast<guarded_clock const*>(&time);
+  return guarded != nullptr && guarded->is_in_doubt();
 }
 
 bool overrules_journal(clock const& time) {

@@ -18,11 +18,15 @@ inline constexpr auto kClockGapDays = 45;
 // For so many hours of running, a time that the server has not seen pass may still be wrong.
 inline constexpr auto kClockProbation = std::chrono::hours{24};
 
+// A longer gap is more likely a wrong clock than a pause.
+inline constexpr auto kClockLeap = std::chrono::weeks{1};
+
 // What a server has seen of the time. Both times advance only while it runs.
 struct clock_evidence {
   instant sure{};     // has certainly come
   instant claimed{};  // the system clock's, when the probation began
   milliseconds claimed_for{};
+  bool has_leapt = false;  // one gap since `sure` was longer than kClockLeap
 };
 
 enum class clock_status : std::uint8_t {
@@ -30,6 +34,7 @@ enum class clock_status : std::uint8_t {
   unconfirmed,  // the system clock is implausibly far ahead, and is not used
   behind,       // it is before the sure time, so the journal's time stands still
   changed,      // it was set while the server ran, and the server goes on by elapsed time
+  doubtful,     // see is_in_doubt()
 };
 std::string_view name_of(clock_status);  // stable: a value in the API
 
@@ -64,11 +69,13 @@ class guarded_clock final : public clock {
   instant system_time() const { return system_.now(); }
   clock_status status() const;
   instant sure_time() const;  // never after now()
+  bool is_in_doubt() const;
   // Whether now() is right even if the journal ends later.
   bool overrules_journal() const { return is_checked_ && is_believed_; }
 
  private:
   clock_status judge(instant system) const;
+  instant time_without_gap() const;
   void believe() const;
 
   clock const& system_;
@@ -83,6 +90,7 @@ class guarded_clock final : public clock {
   std::atomic<instant> sure_{};
   instant claimed_{};
   milliseconds claimed_at_{};
+  std::atomic<bool> mutable has_leapt_ = false;
 
   std::mutex mutable mutex_;                           // for making believed_, and for the claim
   std::optional<steady_wall_clock> mutable believed_;  // read only while is_believed_
@@ -93,6 +101,9 @@ class guarded_clock final : public clock {
 clock_status status_of(clock const&);
 instant system_time_of(clock const&);
 instant sure_time_of(clock const&);
+// True while a leap is on probation. The server sells, but scheduled work waits, and nothing ends
+// that people have left to run: they could not get it back if the time is wrong.
+bool is_in_doubt(clock const&);
 // False without a guard: a cluster's time never goes back.
 bool overrules_journal(clock const&);
 // `recorded`, or the clock's time if that corrects it.

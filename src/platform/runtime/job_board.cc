@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/base/lease_deadline.h"
 #include "platform/runtime/job_record.h"
 #include "platform/text/utf8.h"
@@ -120,11 +121,16 @@ std::map<std::string, job_history> job_board::histories() const {
   return all;
 }
 
+// Jobs delete what is old, and report on days that have ended.
+bool job_board::runs_by_itself(entry const& e) const {
+  return !e.history.is_paused && time_of_job(e.what) && !is_in_doubt(time_);
+}
+
 bool job_board::run_next() {
   auto lock = std::unique_lock{mutex_};
   auto const now = time_.now();
   auto const next = std::ranges::find_if(entries_, [&](entry const& e) {
-    return e.is_asked_for || (!e.history.is_paused && time_of_job(e.what) && due_at(e, now) <= now);
+    return e.is_asked_for || (runs_by_itself(e) && due_at(e, now) <= now);
   });
   if (next == entries_.end()) {
     return false;
@@ -170,7 +176,7 @@ std::optional<instant> job_board::next_due() const {
     if (e.is_asked_for) {
       return now;
     }
-    if (!e.history.is_paused && time_of_job(e.what)) {
+    if (runs_by_itself(e)) {
       next = std::min(next.value_or(instant::max()), due_at(e, now));
     }
   }

@@ -52,6 +52,7 @@ class job_board {
 
   entry* find(std::string_view name);
   instant due_at(entry const&, instant now) const;
+  bool runs_by_itself(entry const&) const;
   job_view view(entry const&) const;
   std::map<std::string, job_history> histories() const;
   result<job_view> set_paused(std::string_view name, bool is_paused);

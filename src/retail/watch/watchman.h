@@ -161,6 +161,7 @@ class watchman final : public durable_listener {
   void look_after(place_in_line, live_job&);
   bool has_trains(place_in_line, live_job&);
   void follow_catalog();
+  void follow_clock();
   void follow_delays(live_job&) const;
   void find_options(place_in_line, live_job&);
   bool waits_for_its_group(watch_job const&) const;
@@ -242,6 +243,7 @@ class watchman final : public durable_listener {
   std::set<place_in_line> blocked_;  // refused because their account has an unpaid order
   bool has_settled_order_ = false;   // since they last tried
   instant blocked_retry_at_{};
+  instant worked_at_{};
   watch_inbox inbox_;
 };
 

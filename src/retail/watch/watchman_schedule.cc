@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/guarded_clock.h"
 #include "retail/watch/kept_turns.h"
 #include "retail/watch/refusals.h"
 #include "retail/watch/trip_search.h"
@@ -34,6 +35,7 @@ void watchman::on_durable(std::uint64_t seq, shared_records const& records) {
 milliseconds watchman::work() {
   auto const lock = std::lock_guard{mutex_};
   follow_catalog();
+  follow_clock();
   take_answers();
   retry_blocked();
   to_look_after_.merge(std::exchange(unread_, {}));
@@ -132,7 +134,9 @@ bool watchman::has_trains(place_in_line place, live_job& job) {
     return !each.has_left(catalog_->schedule(), with_.sales.seats(), now);
   };
   if (std::ranges::none_of(job.options, leaves)) {
-    if (announce_end(place, job, refusal_code::watched_trains_left)) {
+    if (is_in_doubt(with_.time)) {
+      remember_when_due(place, job);
+    } else if (announce_end(place, job, refusal_code::watched_trains_left)) {
       end(place, {.at = now, .what = watch_news::step::over});
     }
     return false;
@@ -149,6 +153,20 @@ void watchman::follow_catalog() {
   rules_.emplace(rules_of(*catalog_));
   for (auto& [place, job] : jobs_) {
     job.is_outdated = true;
+    to_look_after_.insert(place);
+  }
+}
+
+// After a correction, trains that had left are still to come.
+void watchman::follow_clock() {
+  auto const now = with_.time.now();
+  if (std::exchange(worked_at_, now) - now <= kLookAgain) {
+    return;
+  }
+  blocked_retry_at_ = {};
+  for (auto& [place, job] : jobs_) {
+    job.is_outdated = true;
+    job.rests_until = job.next_delay_search = job.next_alert = {};
     to_look_after_.insert(place);
   }
 }

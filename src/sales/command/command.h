@@ -586,7 +586,9 @@ struct enable_promo_code {
 };
 
 // Timers: submitted by the pipeline when the engine says they are due.
-struct expire_holds {};
+struct expire_holds {
+  milliseconds waitlist_delay{};  // requests on the waitlist end so much later than they are due
+};
 struct forget_keys {};
 struct close_departures {};
 struct settle_orders {};

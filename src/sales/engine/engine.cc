@@ -288,12 +288,16 @@ void engine::delay_final_timers(milliseconds by) {
   state_->final_delay = by;
 }
 
+void engine::delay_waitlist_ends(milliseconds by) {
+  state_->waitlist_delay = by;
+}
+
 seconds engine::hold_time() const {
   return state_->rules().limits.hold_time;
 }
 
-bool engine::has_expired_holds(instant now) const {
-  return state_->book.next_expiry().value_or(instant::max()) <= now;
+bool engine::has_expired_holds(expire_holds const& timer, instant now) const {
+  return state_->book.next_expiry(timer.waitlist_delay).value_or(instant::max()) <= now;
 }
 
 std::optional<engine::due_timer> engine::next_due(instant now) const {
@@ -321,7 +325,7 @@ std::optional<engine::due_timer> engine::next_due(instant now) const {
   if (state_->book.disrupted().to_serve()) {
     consider(instant{} - milliseconds{1}, serve_disruptions{});  // before the others
   }
-  consider(state_->book.next_expiry(), expire_holds{});
+  consider(state_->book.next_expiry(state_->waitlist_delay), expire_holds{state_->waitlist_delay});
   if (state_->keys.size() > 0) {
     consider(state_->keys.oldest(0).at() + rules.limits.key_lifetime +
                  forgetting_slack(rules.limits) + state_->final_delay,

@@ -131,8 +131,9 @@ class engine {
   // Departures and passes close, and keys are forgotten, so much later than they are due. No
   // correction of the clock could undo these.
   void delay_final_timers(milliseconds);
+  void delay_waitlist_ends(milliseconds);
   seconds hold_time() const;
-  bool has_expired_holds(instant now) const;
+  bool has_expired_holds(expire_holds const&, instant now) const;
 
   // When the next timer command (see kIsTimer) is due, and that command. A day that has ended by
   // `now` is closed before older timers run, so that their money counts on the day that it moves.

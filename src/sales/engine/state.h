@@ -35,6 +35,7 @@ struct engine::state {
   key_book keys{};
   test_money test_policy = test_money::mixed;  // an input, like the rules
   milliseconds final_delay{};                  // see engine::delay_final_timers
+  milliseconds waitlist_delay{};
   // These follow from the rest.
   release_watch releases{};
   std::optional<instant> day_ends{};          // of the first day that is not closed

@@ -46,7 +46,11 @@ void pipeline::impl::follow_clock() {
     last_snapshot = now;
   }
   decider.advance_to(now);
-  state.delay_final_timers(std::max(decider.now() - sure_time_of(given.time), milliseconds{0}));
+  auto const unproven = std::max(decider.now() - sure_time_of(given.time), milliseconds{0});
+  state.delay_final_timers(unproven);
+  // After a mere outage, whoever waits must hear in time that no seat has come.
+  auto const is_ahead = decider.now() - now > kCorrectionMin && overrules_journal(given.time);
+  state.delay_waitlist_ends(is_ahead || is_in_doubt(given.time) ? unproven : milliseconds{0});
 }
 
 void pipeline::impl::decide_in_hand() {

@@ -45,8 +45,9 @@ void writer::advance_to(instant clock) {
 void writer::go_back_to(instant clock) {
   serve_waiting();
   now_ += engine_.hold_time();
-  while (engine_.has_expired_holds(now_)) {
-    run(expire_holds{});
+  auto const timer = expire_holds{.waitlist_delay = now_ - clock};
+  while (engine_.has_expired_holds(timer, now_)) {
+    run(timer);
   }
   now_ = clock;
   open_.precedes_correction = !open_.records.empty();

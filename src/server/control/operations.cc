@@ -259,6 +259,9 @@ std::string_view clock_advice(clock_status status) {
     case clock_status::behind:
       return "orders are decided at the journal's later time; correct the system clock, or run "
              "`chepiao clock confirm` if it is right";
+    case clock_status::doubtful:
+      return "scheduled work waits for a day; correct the system clock, or run `chepiao clock "
+             "confirm` if it is right";
     case clock_status::changed:
       return "correct the system clock, or run `chepiao clock confirm` if it is right";
   }

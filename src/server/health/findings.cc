@@ -198,6 +198,9 @@ finding clock_finding(clock_status status) {
       return {level::warning, {"早于最近的销售记录", "Behind the latest sales"}};
     case clock_status::changed:
       return {level::warning, {"运行期间被修改", "Changed while the server ran"}};
+    case clock_status::doubtful:
+      return {level::warning,
+              {"距上次运行超过一周，请确认", "Over a week after the last run; please confirm it"}};
   }
   std::unreachable();
 }

@@ -20,16 +20,16 @@ namespace {
 
 constexpr auto kEvidenceFile = "clock";
 
-// Two times and a number of seconds, with blanks between.
+// Two times, a number of seconds and `true` or `false`, with blanks between.
 std::optional<clock_evidence> read_evidence(module_environment const& env) {
   constexpr auto kBytesMax = 1000;
   auto const bytes = env.files.read(env.config.folder / kEvidenceFile, kBytesMax);
   auto text = bytes ? chars_of(*bytes) : std::string_view{};
   auto const sure = parse_rfc3339(take_field(text, ' '));
   auto const claimed = parse_rfc3339(take_field(text, ' '));
-  auto const claimed_for = parse_integer<std::int64_t>(take_field(text, '\n'));
+  auto const claimed_for = parse_integer<std::int64_t>(take_field(text, ' '));
   if (!sure || !claimed || !claimed_for) return std::nullopt;
-  return clock_evidence{*sure, *claimed, seconds{*claimed_for}};
+  return clock_evidence{*sure, *claimed, seconds{*claimed_for}, text.starts_with("true")};
 }
 
 }  // namespace
@@ -62,6 +62,11 @@ clock_check::clock_check(module_environment const& env,
         "the system clock says {}, but the journal ends at {}. Orders are decided at the journal's "
         "time until you correct the clock, or confirm it on the dashboard",
         to_rfc3339_utc(time.system_time()), to_rfc3339_utc(journal_end.at));
+  } else if (time.status() == clock_status::doubtful) {
+    spdlog::warn(
+        "the system clock says {}, over a week after this server last ran. Scheduled work waits "
+        "for a day, or until you correct the clock or confirm it on the dashboard",
+        to_rfc3339_utc(time.system_time()));
   }
 }
 
@@ -84,8 +89,8 @@ void clock_check::store(clock_evidence const& evidence) {
   stored_at_ = evidence.sure;
   if (!exists(env_.config.folder / "journal.db")) return;  // it would bring a deleted folder back
   auto const text =
-      fmt::format("{} {} {}\n", to_rfc3339_utc(evidence.sure), to_rfc3339_utc(evidence.claimed),
-                  std::chrono::floor<seconds>(evidence.claimed_for).count());
+      fmt::format("{} {} {} {}\n", to_rfc3339_utc(evidence.sure), to_rfc3339_utc(evidence.claimed),
+                  std::chrono::floor<seconds>(evidence.claimed_for).count(), evidence.has_leapt);
   try {
     env_.files.write_atomic(env_.config.folder / kEvidenceFile, bytes_of(text));
   } catch (std::system_error const& e) {

@@ -10,6 +10,7 @@
 #include "notify/outbox/outbox.h"
 #include "notify/outbox/post_together.h"
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/notify_module.h"
@@ -81,8 +82,11 @@ void compensation_module::stop() {
 }
 
 void compensation_module::review_if_due() {
-  if (env_.time.now() < next_review_) return;
-  next_review_ = env_.time.now() + seconds{60};
+  constexpr auto kInterval = seconds{60};
+  // The clock may have been corrected.
+  auto const left = next_review_ - env_.time.now();
+  if ((left > seconds{0} && left <= kInterval) || is_in_doubt(env_.time)) return;
+  next_review_ = env_.time.now() + kInterval;
   try {
     review.run(stopping_.get_token());
   } catch (std::exception const& e) {

@@ -12,6 +12,7 @@
 #include "identity/accounts/identity.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/await_result.h"
+#include "platform/base/guarded_clock.h"
 #include "retail/watch/watchman.h"
 #include "server/jobs/guest_retention.h"
 #include "server/wiring/agency_module.h"
@@ -69,6 +70,7 @@ void erasure_module::erase_notes(account_id account) {
 }
 
 bool erasure_module::erase_old_guests() {
+  if (is_in_doubt(env_.time)) return false;
   // A read model that is being rebuilt would make a guest with a journey ahead look idle.
   if (!read_model_.projection.wait_for(sales_.figures().durable_seq, milliseconds{500})) {
     return false;

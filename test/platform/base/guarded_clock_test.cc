@@ -42,7 +42,7 @@ struct start {
 };
 
 TEST(guarded_clock, believes_a_night_a_weekend_and_a_holiday) {
-  for (auto const gap : {0h, 8h, 62h, 45 * 24h}) {
+  for (auto const gap : {0h, 8h, 62h, 7 * 24h}) {
     auto const s = start{gap};
     EXPECT_EQ(s.time.status(), clock_status::ok);
     EXPECT_EQ(s.time.now(), s.end + gap);
@@ -118,6 +118,29 @@ TEST(guarded_clock, is_sure_of_a_gap_after_a_day_of_running) {
   EXPECT_EQ(s.time.sure_time(), s.end + 23h);
   s.pass(1h);
   EXPECT_EQ(s.time.sure_time(), s.time.now());
+}
+
+TEST(guarded_clock, doubts_a_leap_across_restarts_until_it_is_sure) {
+  auto first = start{days{45}};
+  EXPECT_EQ(first.time.now(), first.end + days{45});
+  first.pass(23h);
+  auto second = start{first, first.system.now()};
+  EXPECT_EQ(second.time.status(), clock_status::doubtful);
+  second.pass(1h);
+  EXPECT_EQ(second.time.status(), clock_status::ok);
+}
+
+TEST(guarded_clock, has_no_doubt_about_many_short_gaps) {
+  auto first = start{days{5}};
+  auto second = start{first, first.system.now() + days{5}};
+  EXPECT_FALSE(is_in_doubt(second.time));
+}
+
+TEST(guarded_clock, ends_a_doubt_on_confirmation) {
+  auto s = start{days{30}};
+  EXPECT_TRUE(is_in_doubt(s.time));
+  s.time.confirm();
+  EXPECT_FALSE(is_in_doubt(s.time));
 }
 
 TEST(guarded_clock, becomes_sure_on_a_server_that_is_off_every_night) {

@@ -28,18 +28,18 @@ export const recovery = {
     async run(world) {
       await world.stage.rebuild()
       await world.readAll(world.open)
-      return { everywhere: true, keepsSales: true }
+      return { everywhere: true, keepsSales: true, mayCompensate: true }
     },
   },
 
   wrongClock: {
-    weight: 0,
-    // A gap that could be a holiday does end holds, waitlist requests and watch jobs.
-    plan: ({ open, watchJobs, partyJobs = [] }) => ({ days: watchJobs.size + partyJobs.length > 0 || open.some((booking) => booking.unpaidOrder || booking.isWaiting) ? 400 : 30 }),
+    weight: 0.05,
+    // A time that the server believes does end holds.
+    plan: ({ open }) => ({ days: open.some((booking) => booking.unpaidOrder) ? 400 : 30 }),
     async run(world, { days }) {
       await world.stage.startWithWrongClock(days * day)
       await world.readAll(world.open)
-      return { everywhere: true, keepsSales: true }
+      return { everywhere: true, keepsSales: true, mayCompensate: true }
     },
   },
 
@@ -53,7 +53,7 @@ export const recovery = {
       await (world.hasCopy ? waitForCopy(world) : stage.command('backup', backup))
       await stage.restoreFrom(world.hasCopy ? stage.copy : backup)
       await world.readAll([...world.bookings.values()])
-      return { everywhere: true, keepsSales: true }
+      return { everywhere: true, keepsSales: true, mayCompensate: true }
     },
   },
 }

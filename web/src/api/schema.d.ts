@@ -12458,10 +12458,10 @@ export interface components {
              */
             server_time: string;
             /**
-             * @description `unconfirmed`: the system clock is implausibly far ahead, and nothing is sold. `behind`: it is before the journal's end. `changed`: it was set while the server ran, and the server does not follow it.
+             * @description `unconfirmed`: the system clock is implausibly far ahead, and nothing is sold. `behind`: it is before the journal's end. `changed`: it was set while the server ran, and the server does not follow it. `doubtful`: it is over a week after the last run, and scheduled work waits.
              * @enum {string}
              */
-            status: "ok" | "unconfirmed" | "behind" | "changed";
+            status: "ok" | "unconfirmed" | "behind" | "changed" | "doubtful";
             /** Format: date-time */
             system_time: string;
         };
@@ -18267,6 +18267,8 @@ export interface components {
         };
         TicketAction: {
             allowed: boolean;
+            /** @description The part of `to_return`, if any, that the buyer has from a chargeback or a refund at the provider. */
+            already_returned?: components["schemas"]["Money"];
             fee?: components["schemas"]["Money"];
             /** @description Of a refund: the part of `fee`, if any, that pays back a discount on the tickets that stay. */
             lost_discount?: components["schemas"]["Money"];

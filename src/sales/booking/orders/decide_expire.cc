@@ -12,9 +12,9 @@ bool counts(sale const& s, order_row const& o) {
 
 }  // namespace
 
-result<outcome> decide(book const& b, sale const& s, expire_holds const&, instant now) {
+result<outcome> decide(book const& b, sale const& s, expire_holds const& asked, instant now) {
   auto out = outcome{};
-  for (auto const slot : b.expired_by(now, kExpiredPerRecordMax)) {
+  for (auto const slot : b.expired_by(now, asked.waitlist_delay, kExpiredPerRecordMax)) {
     auto const& o = b.order(slot);
     auto ended = order_expired{.order = o.id};
     if (counts(s, o)) {

@@ -124,8 +124,8 @@ bool book::holds(hold_queue::entry const& e) const {
          o.expires_at() == e.expires_at;
 }
 
-std::optional<instant> book::next_expiry() const {
-  auto const waiting = waiting_.next_end();
+std::optional<instant> book::next_expiry(milliseconds waitlist_delay) const {
+  auto const waiting = waiting_.next_end().transform([&](instant at) { return at + waitlist_delay; });
   if (unpaid_.empty()) {
     return waiting;
   }
@@ -133,8 +133,8 @@ std::optional<instant> book::next_expiry() const {
   return waiting ? std::min(*waiting, hold) : hold;
 }
 
-std::vector<std::uint32_t> book::expired_by(instant now, std::size_t max) const {
-  auto slots = waiting_.ended_by(now, max);
+std::vector<std::uint32_t> book::expired_by(instant now, milliseconds waitlist_delay, std::size_t max) const {
+  auto slots = waiting_.ended_by(now - waitlist_delay, max);
   if (slots.size() == max) {
     return slots;
   }

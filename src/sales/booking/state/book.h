@@ -191,8 +191,8 @@ class book {
 
   // Timers: when the next is due, nothing when none is, and what it is about. Holds, deposits that
   // were not paid, and orders that have waited for long enough expire.
-  std::optional<instant> next_expiry() const;
-  std::vector<std::uint32_t> expired_by(instant, std::size_t max) const;
+  std::optional<instant> next_expiry(milliseconds waitlist_delay = {}) const;
+  std::vector<std::uint32_t> expired_by(instant, milliseconds waitlist_delay, std::size_t max) const;
   std::optional<instant> next_closing() const;                           // of a departure or a card
   std::vector<departure_id> closing_by(instant, std::size_t max) const;  // by time
   // Orders of which nothing can be asked any more: they are over, or their departures are closed,

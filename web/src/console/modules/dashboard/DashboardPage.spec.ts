@@ -55,6 +55,6 @@ it.each([['notice', 'warn'], ['warning', 'warn'], ['critical', 'danger']] as con
   expect(link('/jobs')).toContain('Backup')
 })
 
-it.each([['unconfirmed', 'danger', 'Sales are stopped'], ['behind', 'warn', 'is behind'], ['changed', 'warn', 'confirm it']] as const)('explains a clock that is %s', async (status, tone, text) => {
+it.each([['unconfirmed', 'danger', 'Sales are stopped'], ['behind', 'warn', 'is behind'], ['changed', 'warn', 'confirm it'], ['doubtful', 'warn', 'check the date']] as const)('explains a clock that is %s', async (status, tone, text) => {
   expect((await shown({ health: { ...healthy, clock: { ...healthy.clock, status } } })).view.find(`.text-${tone}`).text()).toContain(text)
 })

@@ -44,9 +44,13 @@ export default {
       heading: 'The system clock was changed',
       text: 'It says {system}, but the server’s time is {server}. If the system clock is right, confirm it. Otherwise correct the clock.',
     },
+    doubtful: {
+      heading: 'Please check the date',
+      text: 'The system clock says {system}, over a week after this server last ran. If that is wrong, correct the clock. If it is right, confirm it. Sales go on, but backups, scheduled changes, reports and automatic refunds wait for up to a day.',
+    },
     confirm: 'Confirm the time',
     question: 'Is it {system} now?',
-    consequence: 'Sales resume, earlier departures are closed and expired records are deleted. This cannot be undone. You may have to sign in again.',
+    consequence: 'The server goes by this time: earlier departures are closed and expired records are deleted. This cannot be undone. You may have to sign in again.',
   },
   health: { heading: 'System health' },
 } satisfies typeof zh
