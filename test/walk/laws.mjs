@@ -4,7 +4,7 @@
 // It returns what is wrong, or nothing. A breach with an amount `by` can be excused up to a margin: see exemptions.mjs.
 // One that names its `booking` is shrunk faster.
 import { channels } from './channels.mjs'
-import { driversOf, extras, fares, feeFreeDelayMinutes, hour, rateOf, services } from './company.mjs'
+import { connectionMinutes, driversOf, extras, fares, feeFreeDelayMinutes, hour, minute, rateOf, services, shiftOf } from './company.mjs'
 import { pnrMismatch } from './host.mjs'
 import { rideText, runOf } from './notation.mjs'
 import { usableTickets } from './operations/setting-up.mjs'
@@ -371,11 +371,18 @@ const staff = {
 // A late coach may make up time, so a later start by the timetable counts too.
 const leavesNoEarlier = (tally, a, b) => tally.departs(a) >= tally.departs(b) || tally.scheduled(a, a.from) >= tally.scheduled(b, b.from)
 
+// A buyer who names the legs may choose a tighter change than a search offers.
+const connectsAsSold = (tally, rides, tickets) => tickets.every((ticket) => ticket.shift === shiftOf(tally.edition, ticket)) && rides.slice(1).every((ride, i) => {
+  const sold = tally.scheduled(ride, ride.from) - tally.scheduled(rides[i], rides[i].to)
+  return sold >= 0 && tally.departs(ride) - tally.arrives(rides[i]) >= Math.min(sold, connectionMinutes * minute)
+})
+
 const nobodyStranded = {
   'a journey that cannot be travelled has a free way out': {
     eachBooking: ({ booking }, { tally }) => first(booking.journeys, ({ rides, tickets, remedies }) => {
       const isAhead = tickets.every((ticket) => ticket.status === 'TICKETED' && !ticket.checkedIn) && !tally.hasLeft(rides.at(-1))
-      return isAhead && !remedies && !(rides.every((ride) => tally.runs(ride)) && tally.connects(rides)) && `${rides.map(rideText)} has no remedies`
+      return isAhead && !remedies && !(rides.every((ride) => tally.runs(ride)) && (tally.connects(rides) || connectsAsSold(tally, rides, tickets)))
+        && `${rides.map(rideText)} has no remedies`
     }),
   },
   'everybody arrives, or has an offer from where they stand': {

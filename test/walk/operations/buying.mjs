@@ -81,6 +81,8 @@ async function purchase(world, step) {
   const booking = world.newBooking({ ...bookingFields(step, request), reference: order.order_id, ...order.agency })
   // A reservation at the counter that has no email address gets that of the pass's buyer.
   if (step.via === 'counter' && request.party[0].hasPass) booking.address = { ...world.passes.get(step.buyer).address, ...booking.address }
+  // A request on the waitlist has no ticket yet that shows its pass.
+  if (step.via === 'waitlist' && request.party[0].hasPass) booking.noteMoney(world.passes.get(step.buyer).isTest)
   if (offer.paysBy) booking.notePayment(offer.paysBy, offer.total)
   if (order.due && world.vouchers.has(step.voucher)) order = await redeem(world, booking, order, world.vouchers.get(step.voucher))
   if (order.due && step.pay) await world.pay(booking, order, step.pay)
