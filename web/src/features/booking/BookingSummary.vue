@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Problem } from '@/api/problem'
+import OfflinePaymentNotice from '@/features/order/OfflinePaymentNotice.vue'
 import { productText as pt } from '@/features/product/productText'
 import LegalLinks from '@/features/shop/LegalLinks.vue'
 import { clockTime } from '@/i18n/format'
@@ -32,6 +33,7 @@ const nextStep = computed(() => {
       <UiNotice v-if="problem.code.startsWith('quote_')" tone="warn">{{ $t('booking.priceChanged') }}</UiNotice>
       <UiProblem v-else :problem="problem" />
     </div>
+    <OfflinePaymentNotice v-if="!isFree" />
     <UiButton type="submit" variant="primary" class="min-h-13 w-full text-lg" :disabled="!!opensAt" :pending="pending">
       {{ opensAt ? $t('journey.onSaleAt', { time: clockTime(opensAt) }) : nextStep.action }}
     </UiButton>

@@ -32,6 +32,12 @@ it('names the criterion that no train meets', async () => {
   expect(form.text()).toContain('No matching train leaves between these times')
 })
 
+it.each([[['balance'], true], [['alipay', 'balance'], false]] as const)('says beforehand whether %j leaves only the counter', (methods, isSaid) => {
+  useSettingsStore().settings!.payment_methods = [...methods]
+  const form = mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })
+  expect(/online payment/i.test(form.text())).toBe(isSaid)
+})
+
 it('says what else will do', async () => {
   const add = vi.spyOn(api, 'addWatchJob').mockResolvedValue(sampleWatchJob())
   const form = mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })

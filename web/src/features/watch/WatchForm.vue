@@ -6,6 +6,7 @@ import type { NewWatchJob, WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
+import OfflinePaymentNotice from '@/features/order/OfflinePaymentNotice.vue'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import { passengerErrors, passengerField } from '@/features/passenger/passengerRules'
 import PartyExtras from '@/features/product/PartyExtras.vue'
@@ -161,6 +162,7 @@ async function submit(): Promise<void> {
     <PartyExtras v-model="passengers" :offers="[catalog.extras]" :hint="pt('extras.watchHint')" />
     <PromoCodeField v-model="promoCode" :note="$t('promo.deferred')" :problem="problem?.field === 'promo_code' ? problem.code : undefined" />
     <UiProblem v-if="!passengerProblem && problem?.field !== 'promo_code'" :problem="problem" />
+    <OfflinePaymentNotice v-if="!onlyTell" />
     <div class="flex gap-3">
       <UiButton type="submit" variant="primary" :pending="pending" class="min-h-12 grow text-lg">{{ $t('watch.begin') }}</UiButton>
       <UiButton @click="emit('cancel')">{{ $t('common.cancel') }}</UiButton>
