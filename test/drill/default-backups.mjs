@@ -56,6 +56,8 @@ export async function drill(check, { skip }) {
     })
     await until('a backup of the restored server', async () => (await operator.must('head', 'GET', 'admin/backups')).backups[0])
     check("a restored server does not count on the lost one's backup", before.includes(name) && !lastBackup().includes(name), before + lastBackup())
+    const { checks } = (await operator.must('head', 'GET', 'admin/dashboard')).health
+    check('its dashboard says when the data ends', checks.some((each) => each.name === 'restore' && each.level === 'notice'), JSON.stringify(checks))
   } finally {
     await operator.stop()
     removeFolder(folder)

@@ -237,7 +237,8 @@ void require_empty_restore_target(std::filesystem::path const& folder) {
   }
   for (auto const& each : std::filesystem::directory_iterator{folder}) {
     if (each.path().filename() != "lost+found") {
-      throw std::runtime_error{folder.string() + " is not empty"};
+      throw std::runtime_error{
+          folder.string() + " is not empty; stop its server and rename it, or name a new folder"};
     }
   }
 }
@@ -281,6 +282,10 @@ int restore(restore_arguments const& arguments, restore_options const& given) {
   constexpr auto kQuestion =
       "Is this only a rehearsal? If not, a server on the restored data sends real refunds and "
       "emails.\n(这只是演练吗？如果不是，恢复后的服务器会发出真实的退款和邮件。)";
+  if (is_regular_file(arguments.source)) {
+    throw std::runtime_error{arguments.source.string() +
+                             " is a file; unpack it with `tar -xf`, and restore its folder"};
+  }
   auto options = given;
   options.is_rehearsal = given.is_rehearsal ||
                          (!given.offsite.takes_over && ask_on_terminal(kQuestion).value_or(false));

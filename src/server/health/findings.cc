@@ -117,6 +117,11 @@ finding second_copy_finding(bool has_one) {
   return {level::warning, {"所有订单只存于一块磁盘", "All orders are on one disk"}};
 }
 
+finding restore_finding(instant restored_to, check_time const& time) {
+  return {level::notice, worded("{} 之后如有销售，不在数据中", "Any sales after {} are missing",
+                                time_text(restored_to, time))};
+}
+
 finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped) {
   constexpr auto kUsualLagRowsMax = 1000U;
   if (is_stopped) return {level::critical, {"已停止更新，请重启", "Stopped, restart the server"}};

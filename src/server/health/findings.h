@@ -36,6 +36,7 @@ finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool 
 finding backup_finding(std::span<job_view const>, check_time const&);
 // For a shop that has taken real money.
 finding second_copy_finding(bool has_one);
+finding restore_finding(instant restored_to, check_time const&);
 // `copied_until` is nothing until all data was copied once since `on_since`.
 struct offsite_facts {
   instant on_since;

@@ -12,6 +12,7 @@
 #include "platform/text/byte_view.h"
 #include "server/health/data_disk.h"
 #include "server/health/findings.h"
+#include "server/storage/restore_record.h"
 #include "server/storage/same_disk.h"
 #include "server/wiring/server.h"
 
@@ -82,6 +83,13 @@ maybe_finding check_second_copy(server& s) {
   return health::second_copy_finding(
       (copy.is_on && !copy.is_on_data_disk) ||
       !is_on_same_disk(s.connected.backups.get().folder, s.config.folder));
+}
+
+// For as long as buyers of lost sales are likely to turn up.
+maybe_finding check_restore(server& s, health::check_time const& time) {
+  auto const record = read_restore_record(s.config.folder);
+  if (!record || time.now - record->restored_at > std::chrono::days{30}) return std::nullopt;
+  return health::restore_finding(record->restored_to, time);
 }
 
 std::vector<health::named_certificate> certificates_in_use(server& s) {
@@ -212,6 +220,12 @@ health::check_list health_checks(server& s) {
        .page = "/go-live",
        .alert_after = std::chrono::minutes{30},  // the owner may be working through Go live
        .run = [&s] { return check_second_copy(s); }},
+      {.name = "restore",
+       .label = {"数据已恢复", "Restored data"},
+       .advice = {"请告知售票员和司机：乘客可能持有查不到的车票，其座位也可能已再次售出。",
+                  "Tell clerks and drivers that a passenger may show a ticket which is not found, "
+                  "and whose seat may have been sold again."},
+       .run = [&s, time] { return check_restore(s, time()); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
        .advice = {"请在上线准备的“异地副本”中查看原因和处理办法。",
