@@ -22,6 +22,7 @@
 #include "agency/tasks/announcement_store.h"
 #include "agency/tasks/schema.h"
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/db/mount.h"
 #include "platform/journal/backup.h"
 
@@ -119,8 +120,9 @@ void agency_service::stop() {
 }
 
 void agency_service::write_down() {
-  rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   std::ignore = rooms_->back.watch.write_down();  // it is tried again
+  if (is_in_doubt(rooms_->with.time)) return;  // an entry would be in the wrong month's statement
+  rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   try {
     agency::finish_open_charges(*rooms_);
     std::ignore = cloud::credit_refunds(*rooms_);
