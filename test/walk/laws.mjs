@@ -424,7 +424,7 @@ const nobodyStranded = {
     check: ({ request, cost, given, received, settlement }) => settlement.isFree && settlement.replacesPart && settlement.replacesJourney
       && !received.some((ticket) => !ticket.lap && given.some((old) => old.lap && old.who === ticket.who))
       && !request.rides.some((ride) => ride.fare || ride.seats)
-      && above('cost', cost, settlement.refunded),
+      && above('cost', cost, settlement.refunded + settlement.refundedLegs),
   },
   'the new routes include each one with room, or a better one': {
     needs: 'search',

@@ -107,7 +107,8 @@ export async function readCalls({ call }) {
 function wrongInCalls(world, booking, calls) {
   const isUnsent = ({ kind, channel, ticket }) => kind in noticeKinds && !['email', 'text'].includes(channel) && world.tally.departs(ticket) > world.tally.now()
   const hasLaterMessage = ['email', 'text'].includes(channelOf(world, booking))
-  const unsent = booking.address && !hasLaterMessage && booking.news.find(isUnsent)
+  const isGivenUp = booking.live.length === 0 && booking.news.at(-1)?.kind === 'refunded'
+  const unsent = booking.address && !hasLaterMessage && !isGivenUp && booking.news.find(isUnsent)
   return unsent && !calls.has(booking.view.reference) && `nobody is asked to tell them that ${rideText(unsent.ticket)} is ${unsent.kind}`
 }
 

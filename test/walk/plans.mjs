@@ -53,7 +53,8 @@ class Planner {
   * randomSteps(count) {
     const { world, random, backlog, milestones } = this
     for (const end = this.#next + count; this.#next < end;) {
-      if (milestones[0]?.[1] <= this.#next) yield* this.steps(milestones.shift()[0])
+      // A message that is still to be written would take the channel that is connected next.
+      if (milestones[0]?.[1] <= this.#next) yield* this.steps('readMail', milestones.shift()[0])
       if (random.chance(lastMomentsPerStep)) for (const step of backlog.clear(random)) yield this.#numbered(step)
       const planned = this.#plan(random.pick(weighted))
       const step = planned && this.#numbered(withTraits(world, random, planned))

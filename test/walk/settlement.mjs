@@ -1,5 +1,6 @@
 // What a refund, a change or other extras should cost: the price of what remains, less that of what was there, plus fees.
 import { day, hour, services } from './company.mjs'
+import { rideText } from './notation.mjs'
 import { directPrice, extrasPriceOf, fullPrice, lowestPrice, refundPercent, share, sum, termsOf } from './prices.mjs'
 import { stopIndex } from './tally.mjs'
 import { isSameRide, rideOf } from './world.mjs'
@@ -73,6 +74,9 @@ export function settle({ tally, touched, bookings }, event) {
     surplus: before.net - booking.fees - priceBefore,
     /** What a disruption has already returned for the tickets given up. A ride went back to its pass, whose money may have gone back since. */
     refunded: sum(given.filter((ticket) => ticket.status !== 'TICKETED'), (ticket) => (isOnEndedPass(ticket) ? fullPrice(ticket) : ticket.price)),
+    /** What their passengers have got back for other legs of the journey, which a new route for all of it sells again. */
+    refundedLegs: sum(before.tickets.filter((ticket) => ticket.status === 'REFUNDED' && booked.some((ride) => rideText(ride) === rideText(ticket))
+      && given.some(({ who }) => who === ticket.who) && !given.some((each) => each.who === ticket.who && rideText(each) === rideText(ticket))), fullPrice),
     /** What earlier steps have kept for lost discounts. */
     reclaimed: Math.max(0, before.view.money.fees.amount - booking.fees),
     /** By how much its discounts have grown. */
