@@ -12,6 +12,7 @@
 #include "sales/booking/decide.h"
 #include "sales/booking/disruptions/journey_rights.h"
 #include "sales/booking/disruptions/lost_tickets.h"
+#include "sales/booking/money/refund_routes.h"
 #include "sales/command/expected_times.h"
 #include "sales/command/product_refusals.h"
 #include "sales/offer/fares.h"
@@ -81,7 +82,10 @@ class action_finder {
                                         .account = book_.owner(order_),
                                         .tickets = {},
                                         .booking_tickets = {id_}};
-    auto const cost = TRY(quote(book_, sale_, request, prices_));
+    auto cost = TRY(quote(book_, sale_, request, prices_));
+    if (cost.to_return > minor_units{}) {
+      quote_route(book_, route_of_refund(book_, id_.order, cost), cost);
+    }
     auto const is_free =
         periods_.refunds.empty() || now_ < leg_free_until(book_, leg_) || has_lasting_right();
     return ticket_action{.fee = cost.fee,
