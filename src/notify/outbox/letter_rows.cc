@@ -232,8 +232,9 @@ std::optional<instant> letter_rows::next_after(instant now) {
 }
 
 void letter_rows::make_due_if_dated_ahead(instant now) {
+  constexpr auto kPauseMax = std::chrono::hours{25};  // a receiver may ask for a day
   run_once(db_, "UPDATE letters SET next_at = ? WHERE state = 0 AND next_at > ?", in_sql(now),
-           in_sql(now + std::chrono::hours{6}));
+           in_sql(now + kPauseMax));
 }
 
 void letter_rows::make_all_due(delivery_lane lane, instant now) {
