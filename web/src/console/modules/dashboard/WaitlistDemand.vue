@@ -37,7 +37,7 @@ const columns = computed<Column<BoardDeparture>[]>(() => [
         {{ t('c.dashboard.waitlist.total', { passengers: format.number(waitlist.passengers), orders: format.number(waitlist.orders) }) }}
       </RouterLink>
     </template>
-    <p v-if="!waitlist.departures.length" class="px-4 py-3 text-muted">{{ t('c.dashboard.waitlist.empty') }}</p>
-    <DataTable v-else :label="t('c.dashboard.waitlist.heading')" :columns="columns" :rows="waitlist.departures" :row-key="(row) => row.departure_id" :row-link="departureLink" />
+    <p v-if="!waitlist.orders" class="px-4 py-3 text-muted">{{ t('c.dashboard.waitlist.empty') }}</p>
+    <DataTable v-else-if="waitlist.departures.length" :label="t('c.dashboard.waitlist.heading')" :columns="columns" :rows="waitlist.departures" :row-key="(row) => row.departure_id" :row-link="departureLink" />
   </PageSection>
 </template>
