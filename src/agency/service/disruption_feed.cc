@@ -22,6 +22,7 @@
 #include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
+#include "platform/base/guarded_clock.h"
 #include "platform/runtime/bell_thread.h"
 #include "sales/read_model/notice_log.h"
 
@@ -79,8 +80,9 @@ class disruption_batch {
   bool is_empty() const { return deliveries_.empty(); }
 
   result<void> deliver(std::optional<bureau::feed_position> reached) {
-    // Whoever reads of a refund must find the money.
-    if (!deliveries_.empty()) api::cloud::try_to_credit_refunds(service_);
+    // Whoever reads of a refund must find the money, but not under a date that may be wrong.
+    if (!deliveries_.empty() && !is_in_doubt(service_.with.time))
+      api::cloud::try_to_credit_refunds(service_);
     for (auto const buyer : buyers_) {
       try {
         service_.host_sessions.queue_notices(service_.with.orders, buyer);
