@@ -1,6 +1,6 @@
 // An installation whose owner has set up nothing about backups, and restores at a terminal.
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, renameSync } from 'node:fs'
+import { appendFileSync, existsSync, readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { day } from '../compat/lib/clock.mjs'
@@ -42,7 +42,10 @@ export async function drill(check, { skip }) {
     await operator.must('head', 'POST', 'admin/shifts', { opening_float: 0 })
     await operator.sell('head')
     await until('the warning of one disk', async () => (await secondCopy()) === 'warning')
-    await operator.restart(() => operator.clock.advance(day))
+    await operator.restart(() => {
+      appendFileSync(join(server.data, 'alerts'), '') // as after its first alert
+      operator.clock.advance(day)
+    })
     const { name } = await until('a backup', async () => (await operator.must('head', 'GET', 'admin/backups')).backups[0])
     check('the next night has made a backup, which is clean', run('verify', '--data', join(server.data, 'backups', name)).code === 0)
     checkRestores(check, folder, join(server.data, 'backups', name))
@@ -56,6 +59,7 @@ export async function drill(check, { skip }) {
     })
     await until('a backup of the restored server', async () => (await operator.must('head', 'GET', 'admin/backups')).backups[0])
     check("a restored server does not count on the lost one's backup", before.includes(name) && !lastBackup().includes(name), before + lastBackup())
+    check('it misses none of its files', !server.log.includes('is missing'), server.log)
     const { checks } = (await operator.must('head', 'GET', 'admin/dashboard')).health
     check('its dashboard says when the data ends', checks.some((each) => each.name === 'restore' && each.level === 'notice'), JSON.stringify(checks))
   } finally {

@@ -33,6 +33,7 @@
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
 #include "server/storage/store_copy.h"
+#include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {
@@ -257,7 +258,12 @@ std::string finish_restore(std::filesystem::path const& data_folder,
       describe_restore(record) + reverse_unmatched_postings(data_folder, restored_to);
   write_restore_record(data_folder, record);
   append_to_restore_report(data_folder, summary);
-  std::filesystem::remove(data_folder / "alerts");  // so that this server announces its own
+  // So that this server announces its own alerts, and does not miss the file.
+  std::filesystem::remove(data_folder / "alerts");
+  if (auto manifest = read_manifest(data_folder)) {
+    manifest->stores.erase("alerts");
+    save_manifest(data_folder, *manifest);
+  }
   // The last backup may have been lost with the old server, so this one makes its own.
   if (auto jobs = read_job_histories(local_files(), data_folder / "jobs"); !jobs.empty()) {
     jobs["backup"] = {.is_paused = jobs["backup"].is_paused, .said = {}};
