@@ -164,6 +164,18 @@ TEST_F(letters_that_wait, survive_a_restart) {
   EXPECT_EQ(way.next(kTaken).to, "lina@example.org");
 }
 
+TEST_F(letters_that_wait, are_sent_at_once_if_a_wrong_clock_has_put_them_off) {
+  auto const right = time.now();
+  time.advance(std::chrono::days{30});
+  ASSERT_TRUE(post(*box, some_letter(letter_kind::order_refunded)));
+  way.next(kLater);
+  settle(*box);
+  box.reset();
+  time.set(right);
+  open();
+  EXPECT_EQ(way.next(kTaken).to, "lina@example.org");
+}
+
 TEST_F(letters_that_wait, go_first_when_somebody_waits_for_them) {
   for (auto i = 0; i < 9; ++i) {
     auto one = some_letter(letter_kind::order_ticketed);
