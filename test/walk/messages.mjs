@@ -41,7 +41,13 @@ function isOutdated({ tally }, { live }, had, { kind, ticket: { id, expected } }
   return !ticket || (kind === 'retimed' && (ticket.expected !== expected || !tally.carries(ticket)))
 }
 
-/** Adds to `booking.news` what a step has done: [{kind, ticket, channel, since}]. `since` numbers the step's first message on each channel. */
+/** The ids of the tickets that a ticket, or the one that has replaced it, shares a journey with. */
+function journeyWith({ journeys }, { id }) {
+  const own = journeys.find(({ tickets }) => tickets.some((each) => each.id === id || each.replaces.includes(id)))
+  return [id, ...own?.tickets.map((each) => each.id) ?? []]
+}
+
+/** Adds to `booking.news` what a step has done: [{kind, ticket, journey, channel, since}]. `since` numbers the step's first message on each channel. */
 export function recordNews(world, { disrupted }, since) {
   const { tally } = world
   for (const [booking, before] of world.touched) {
@@ -55,7 +61,12 @@ export function recordNews(world, { disrupted }, since) {
     }
     const channel = channelOf(world, booking)
     booking.news = booking.news.filter((each) => !isOutdated(world, booking, had, each))
-    for (const [kind, [ticket]] of Object.entries(news)) if (ticket) booking.news.push({ kind, ticket, channel, since: since[channel] })
+    // Whoever refunds or changes a part of a journey has seen its news.
+    const givenUp = disrupted ? [] : [...news.refunded.map(({ id }) => id), ...news.issued.flatMap(({ replaces }) => replaces)]
+    for (const each of booking.news) each.isAnswered ||= each.journey.some((id) => givenUp.includes(id))
+    for (const [kind, [ticket]] of Object.entries(news)) {
+      if (ticket) booking.news.push({ kind, ticket, journey: journeyWith(booking, ticket), channel, since: since[channel] })
+    }
   }
 }
 
@@ -107,8 +118,7 @@ export async function readCalls({ call }) {
 function wrongInCalls(world, booking, calls) {
   const isUnsent = ({ kind, channel, ticket }) => kind in noticeKinds && !['email', 'text'].includes(channel) && world.tally.departs(ticket) > world.tally.now()
   const hasLaterMessage = ['email', 'text'].includes(channelOf(world, booking))
-  const isGivenUp = booking.live.length === 0 && booking.news.at(-1)?.kind === 'refunded'
-  const unsent = booking.address && !hasLaterMessage && !isGivenUp && booking.news.find(isUnsent)
+  const unsent = booking.address && !hasLaterMessage && booking.news.find((news) => !news.isAnswered && isUnsent(news))
   return unsent && !calls.has(booking.view.reference) && `nobody is asked to tell them that ${rideText(unsent.ticket)} is ${unsent.kind}`
 }
 

@@ -1,30 +1,41 @@
 // What the accounts of revenue and tax must hold for each booking at the end of today, by the tally.
 import { compensationScheme, pass } from '../company.mjs'
+import { runOf } from '../notation.mjs'
 import { sum } from '../prices.mjs'
 import { shareOfItems } from './tax.mjs'
 
 const credit = (role, { rate, net, tax }, sign = 1) => [{ role, rate, amount: -sign * net }, { role: 'tax', rate, amount: -sign * tax }]
 const passSale = (world, id) => world.passOf(id).sales.get(id)
 
-/** By ticket id. The timeline has the sum for a journey's tickets, and each passenger's are raised to one band of the scheme. */
-function compensationByTicket({ compensations, tickets }) {
+/** By ticket id. The timeline has the sum for a claim's tickets, and each passenger's on a journey are raised to one band of the scheme. */
+function compensationByTicket({ tally }, { compensations, tickets, journeys }) {
   const paid = new Map()
+  const valueOf = ({ price, pass: onPass, takesNoRide }) => price + (onPass && !takesNoRide ? pass.product.amount / pass.product.rides : 0)
+  const raise = (ticket, { percent }) => [ticket.id, Math.ceil(valueOf(ticket) * percent / 100) - (paid.get(ticket.id) ?? 0)]
+  const lastRunOf = (ticket) => runOf(journeys.find((each) => each.tickets.includes(ticket))?.rides.at(-1) ?? ticket)
+  // A delay can be corrected after the payment, so today's only says which band to try first.
+  const bandsFor = (group) => {
+    const likely = compensationScheme.bands.findLast(({ minutes }) => tally.delay(group.at(-1)) >= minutes)
+    return compensationScheme.bands.toSorted((a, b) => (b === likely) - (a === likely))
+  }
+  const partsBySum = (groups) => groups.values().reduce((found, group) => {
+    const longer = [...found.values()].flatMap(([parts]) => bandsFor(group).map((band) => [...parts, ...group.map((ticket) => raise(ticket, band))]))
+    return Map.groupBy(longer, (parts) => sum(parts, ([, part]) => part))
+  }, new Map([[0, [[]]]]))
   for (const { amount: { amount }, ticket_ids: ids } of compensations) {
-    const valueOf = ({ price, pass: onPass }) => price + (onPass ? pass.product.amount / pass.product.rides : 0)
     const shown = ids.map((id) => tickets.find((each) => each.id === id))
-    const upTo = (bandOf) => shown.map((ticket) => Math.ceil(valueOf(ticket) * bandOf[ticket.who].percent / 100) - (paid.get(ticket.id) ?? 0))
-    const choices = [...new Set(shown.map(({ who }) => who))].reduce((all, who) => all.flatMap((each) => compensationScheme.bands.map((band) => ({ ...each, [who]: band }))), [{}])
-    // Passengers who travelled together have the same band, so those choices come first.
-    const variety = (bandOf) => new Set(Object.values(bandOf)).size
-    const parts = ids.length === 1 ? [amount] : choices.sort((a, b) => variety(a) - variety(b)).map(upTo).find((each) => sum(each) === amount)
+    const split = (keyOf) => partsBySum(Map.groupBy(shown, keyOf)).get(amount)?.[0]
+    // Passengers who travelled together have the same band, so that comes first.
+    const parts = ids.length === 1 ? [[ids[0], amount]]
+      : split(() => 'all') ?? split(lastRunOf) ?? split((ticket) => `${lastRunOf(ticket)} ${ticket.who}`)
     if (!parts) throw new Error(`no band of the scheme gives ${amount} for ${ids}`)
-    ids.forEach((id, i) => paid.set(id, (paid.get(id) ?? 0) + parts[i]))
+    for (const [id, part] of parts) paid.set(id, (paid.get(id) ?? 0) + part)
   }
   return paid
 }
 
 function ticketPostings(world, booking) {
-  const compensation = compensationByTicket(booking)
+  const compensation = compensationByTicket(world, booking)
   return booking.live.flatMap((ticket) => {
     const { items, feeRate } = booking.sales.get(ticket.order)
     const roleOf = (extra) => (ticket.day > world.tally.today ? 'deferred_fares' : extra ? 'extras' : 'fares')
