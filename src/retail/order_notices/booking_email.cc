@@ -64,7 +64,7 @@ outbound::email_content compose(draft email, booking_link const& link) {
   add_card(email, !link.has_token);
   auto const must_choose = add_options(email);
   email.content.blocks.push_back({.style = block_style::button,
-                                  .text = email.update.news.front().job
+                                  .text = email.update.news.front().job && email.can_pay_online()
                                               ? email.say("email.booking.pay")
                                           : must_choose ? email.say("email.booking.choose")
                                                         : email.say("email.booking.view"),

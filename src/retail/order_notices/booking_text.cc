@@ -92,8 +92,9 @@ std::vector<std::string> figures_of(draft const& d, ticket_route const& route, b
   auto out = std::vector<std::string>{};
   if (first.job && is_named) {
     auto const until = d.update.order(first.order).expires_at;
-    out.push_back(d.say(
-        "sms.pay_by", {{"time", short_time(until, offset_at(d.schedule, leg.from, until), d.in)}}));
+    out.push_back(
+        d.say(d.can_pay_online() ? "sms.pay_by" : "sms.pay_at_counter_by",
+              {{"time", short_time(until, offset_at(d.schedule, leg.from, until), d.in)}}));
   }
   // With a delay, the expected time follows instead.
   if (is_retimed && status.departure_shift() == seconds{0}) out.push_back(new_times_text(d, leg));

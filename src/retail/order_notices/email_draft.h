@@ -47,6 +47,9 @@ struct draft {
   std::string money(minor_units amount) const {
     return local_money(amount, update.first_order().money, in);
   }
+  bool can_pay_online() const {
+    return !buyers.can_pay_online || buyers.can_pay_online(update.first_order().money);
+  }
   std::string station(leg_end const& end) const {
     return say.place(end.station.name, end.station.name_en);
   }

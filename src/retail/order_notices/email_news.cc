@@ -487,7 +487,7 @@ void add_news(draft& d) {
                 {{"time", d.time(named.front().current().from, order.expires_at)}}));
   }
   if (first.job && !named.empty()) {
-    d.add(d.say("email.news.pay_by",
+    d.add(d.say(d.can_pay_online() ? "email.news.pay_by" : "email.news.pay_at_counter_by",
                 {{"amount", d.money(order.due)},
                  {"time", d.time(named.front().current().from, order.expires_at)}}));
   }

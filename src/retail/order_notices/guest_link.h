@@ -33,6 +33,8 @@ struct buyer_lookup {
   std::function<std::string(account_id)> reseller{};
   // The reference that an imported booking had in the former system. May be null.
   std::function<std::string(order_id)> former_reference{};
+  // False if the shop has no payment provider for this currency. May be null.
+  std::function<bool(currency)> can_pay_online{};
 };
 buyer_lookup buyer_lookup_in(identity const&);
 

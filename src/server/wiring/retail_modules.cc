@@ -24,7 +24,8 @@ namespace {
 constexpr auto kWatchOrdersMax = std::size_t{100};
 
 buyer_lookup buyers_for_notices(identity const& accounts,
-                                std::atomic<api::agency_cloud*> const& agencies) {
+                                std::atomic<api::agency_cloud*> const& agencies,
+                                api::payment_counter const& payments) {
   auto out = buyer_lookup_in(accounts);
   out.voucher_code = [&accounts](voucher_id id) {
     return api::voucher_code(accounts.signature(), id);
@@ -33,6 +34,9 @@ buyer_lookup buyers_for_notices(identity const& accounts,
     auto* const all = agencies.load();
     auto const seller = all != nullptr ? agency::reseller_of(*all, buyer) : std::nullopt;
     return seller ? seller->name : "";
+  };
+  out.can_pay_online = [&payments](currency money) {
+    return payments.methods(money) != std::vector{payment_method::balance};
   };
   return out;
 }
@@ -165,6 +169,7 @@ order_notices_module::order_notices_module(module_environment const& env,
                                            shop_store const& shop,
                                            earlier_tax const& earlier_rates,
                                            watch_records& watch_jobs,
+                                           api::payment_counter const& payments,
                                            notify_module& notify)
     : resumes_after{notify.post.letters_end(journal_end)},
       writer{{.catalog = env.catalog,
@@ -177,7 +182,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .who = std::bind_front(&notify_module::recipients, &notify),
               .has_contact = std::bind_front(&notify_module::has_contact, &notify),
               .read_journal = journal_of(sales).read,
-              .buyers = buyers_for_notices(accounts, agencies),
+              .buyers = buyers_for_notices(accounts, agencies, payments),
               .sales = &sales},
              resumes_after},
       outbox_{notify.post.box()},

@@ -68,6 +68,7 @@ class order_notices_module final : public server_module {
                        shop_store const&,
                        earlier_tax const&,
                        watch_records&,
+                       api::payment_counter const&,
                        notify_module&);
   void start() override;
   void stop() override { writer.stop(); }

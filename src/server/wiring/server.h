@@ -123,9 +123,9 @@ class server {
   abuse_module abuse;
   watch_module watch;
   trips_module trips{env, sales.writer, journal_.end().seq, read_model, watch.records};
+  payments_module payments;
   order_notices_module order_notices;
   sign_in_module sign_in;
-  payments_module payments;
   offsite::service offsite_copy{offsite_source_, console_client.dialer, env.time,
                                 [this](bool is_on_standby) { set_standby(is_on_standby); }};
   connections::service connected;

@@ -553,6 +553,22 @@ TEST_F(letters_about_orders, say_until_when_to_pay_for_what_a_watch_job_has_orde
   EXPECT_TRUE(told_of({ordered}).empty()) << "there is no such job: it only looks like one's";
 }
 
+TEST_F(letters_about_orders, send_the_owner_of_a_watch_job_to_the_counter_without_online_payment) {
+  close();
+  buyers_.can_pay_online = [](currency) { return false; };
+  open();
+  auto const job = watch_id{77};
+  jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});
+  auto const all = told_of({order_reserved{.order = order_id_for(job, test::kMorning),
+                                           .account = kAlice,
+                                           .money = {},
+                                           .expires_at = time_.now() + seconds{600},
+                                           .tickets = {test::ticket_from_to(0, 0, 1)}}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_TRUE(email_says(all[0], "Online payment is not available"));
+  EXPECT_FALSE(email_says(all[0], "Pay now"));
+}
+
 TEST_F(letters_about_orders, say_that_a_cancellation_has_ended_the_hold_of_a_watch_job) {
   auto const job = watch_id{77};
   jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});

@@ -3,6 +3,7 @@ import type { ClassOffer, Leg, NewPassenger } from '@/api/types'
 import { asPlace } from '@/features/station/wholeCity'
 import { dayOf } from '@/i18n/format'
 import { blankPassenger, type SearchedParty } from '@/stores/draft'
+import { useSettingsStore } from '@/stores/settings'
 import { clearTabState, tabRef } from '@/stores/tabState'
 import { noMoreWishes, type WishedWay } from './watchWish'
 
@@ -17,7 +18,8 @@ export const useWatchDraftStore = defineStore('watchDraft', () => {
     leavesFrom: '00:00',
     leavesUntil: '23:59',
     services: '',
-    onlyTell: false,
+    // Few owners could reach a ticket office before a hold ends.
+    onlyTell: useSettingsStore().lacksOnlinePayment,
     relay: false,
     longer: false,
     changes: false,
