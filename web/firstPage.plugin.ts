@@ -1,9 +1,9 @@
 // Bundles the scripts of the shop's search and results pages for a quick start on phones.
-import type { Plugin, Rollup } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 
-type Graph = Parameters<Rollup.GetManualChunk>[1]
+type Graph = Pick<Rolldown.PluginContext, 'getModuleIds' | 'getModuleInfo'>
 
-function reachable(graph: Graph, entries: string[], importsOf: (module: Rollup.ModuleInfo) => readonly string[]): Set<string> {
+function reachable(graph: Graph, entries: string[], importsOf: (module: Rolldown.ModuleInfo) => readonly string[]): Set<string> {
   const found = new Set(entries)
   for (const id of found) {
     const module = graph.getModuleInfo(id)
@@ -25,13 +25,18 @@ function chunkNames(graph: Graph): Map<string, string> {
   return names
 }
 
+let chunkOf = new Map<string, string>()
+
 export const firstPage: Plugin = {
   name: 'first-page',
-  // Two chunks for each page. Rollup would make ten or more, and over HTTP/1.1 those wait for a connection.
-  outputOptions(options) {
-    let names: Map<string, string> | undefined
-    return { ...options, onlyExplicitManualChunks: true, manualChunks: (id, graph) => (names ??= chunkNames(graph)).get(id) }
+  buildEnd() {
+    chunkOf = chunkNames(this)
   },
+  // Two chunks for each page. The bundler would make ten or more, and over HTTP/1.1 those wait for a connection.
+  outputOptions: (options) => ({
+    ...options,
+    codeSplitting: { includeDependenciesRecursively: false, groups: [{ debugName: 'first pages', name: (id) => chunkOf.get(id) }] },
+  }),
   // With this hint Chrome compiles a script while it downloads, off the main thread. The minifier would drop a banner.
   generateBundle: {
     order: 'post',

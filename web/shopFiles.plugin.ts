@@ -1,6 +1,6 @@
 // Writes /shop-files.js: the files that public/shop-worker.js caches, which are all that the shop's entry can load.
 import { createHash } from 'node:crypto'
-import type { Plugin, Rollup } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 
 interface ShopFiles {
   version: string
@@ -11,7 +11,7 @@ interface ShopFiles {
 const fileName = 'shop-files.js'
 const script = (list: ShopFiles): string => `self.shopFiles = ${JSON.stringify(list)}\n`
 
-function listFiles(bundle: Rollup.OutputBundle): ShopFiles {
+function listFiles(bundle: Rolldown.OutputBundle): ShopFiles {
   const page = bundle['index.html']
   const entry = Object.values(bundle).find((file) => file.type === 'chunk' && file.isEntry && file.name === 'index')
   if (page?.type !== 'asset' || !entry) throw new Error('the bundle has no entry for the shop')

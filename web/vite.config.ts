@@ -4,8 +4,8 @@ import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
-import { firstPage } from './firstPage.plugin'
-import { shopFiles } from './shopFiles.plugin'
+import { firstPage } from './firstPage.plugin.ts'
+import { shopFiles } from './shopFiles.plugin.ts'
 
 const backend = process.env.CHEPIAO_URL ?? 'http://127.0.0.1:8080'
 
@@ -58,7 +58,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 800,
     // `chepiao watch` reads from it which files its entry needs.
     manifest: 'vite-manifest.json',
-    rollupOptions: { input: ['index.html', 'console.html', 'agency.html', 'watch.html'] },
+    rolldownOptions: { input: ['index.html', 'console.html', 'agency.html', 'watch.html'] },
   },
   server: {
     proxy: { '/openapi.json': backend, '/api': backend, '/manifest.webmanifest': backend, '/theme.css': backend },
@@ -68,16 +68,16 @@ export default defineConfig({
   test: {
     environment: 'jsdom',
     include: ['src/**/*.spec.ts'],
-    // Each file gets fresh copies of our modules, but shares the libraries and jsdom, which src/test-setup.ts resets.
-    pool: 'threads',
-    poolOptions: { threads: { singleThread: true } },
+    // Each file gets its own window and modules, without the cost of a new worker.
+    pool: 'vmThreads',
+    maxWorkers: 1,
     // Libraries load faster from a bundle.
-    deps: { optimizer: { web: { enabled: true, include: ['vue', 'vue-i18n', 'vue-router', 'pinia', '@vue/test-utils', '@vueuse/core', 'reka-ui', 'lucide-vue-next', '@tanstack/vue-table'] } } },
+    deps: { optimizer: { client: { enabled: true, include: ['vue', 'vue-i18n', 'vue-router', 'pinia', '@vue/test-utils', '@vueuse/core', 'reka-ui', '@lucide/vue'] } } },
     restoreMocks: true,
+    mockReset: true,
     // Only against a hang: compiling every message takes seconds on a busy machine.
     testTimeout: 60_000,
-    // Not performance: vue-i18n makes marks with it, and Node 18 refuses times that ran backwards.
     fakeTimers: { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] },
-    setupFiles: ['./src/test-storage.ts', './src/test-setup.ts'],
+    setupFiles: ['./src/test-setup.ts'],
   },
 })

@@ -1,3 +1,4 @@
+import { ReadableStream } from 'node:stream/web'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { connectChallenges, connectSession, get, post, remove, url } from './client'
 import { fetchInTime, silenceFor, silenceMs } from './deadline'
@@ -13,6 +14,7 @@ const answer = (status: number, body: unknown = {}) => new Response(JSON.stringi
 
 beforeEach(() => {
   vi.stubGlobal('fetch', fetched)
+  vi.stubGlobal('ReadableStream', ReadableStream)
   vi.useFakeTimers()
   token = 'token-1'
   connectSession({ token: async () => token, renewed })

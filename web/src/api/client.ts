@@ -177,7 +177,7 @@ async function sendFile(method: string, path: string, file: Blob, upload: Call &
 export const url = <P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>): string => urlOf(path, options)
 
 function urlOf(template: string, params: Call = {}): string {
-  return createFinalURL(template, { baseUrl: root, params, querySerializer })
+  return createFinalURL(template, { baseUrl: root, params, querySerializer, pathSerializer: defaultPathSerializer })
 }
 
 // An empty value means "not given".
@@ -192,7 +192,7 @@ async function read<Body>(body: Promise<Body>, signal?: AbortSignal): Promise<Bo
     return await body
   } catch (error) {
     if (signal?.aborted || error instanceof ApiError) throw error
-    throw new ApiError(error instanceof SyntaxError ? unexpectedProblem : networkProblem)
+    throw new ApiError((error as Error).name === 'SyntaxError' ? unexpectedProblem : networkProblem)
   }
 }
 

@@ -11456,9 +11456,15 @@ export interface components {
             /** @description Station; default: the first. */
             from?: string;
             seats: {
-                /** @description As printed. */
+                /**
+                 * @description As printed.
+                 * @example 05
+                 */
                 coach: string;
-                /** @description As printed; left out: the whole coach. */
+                /**
+                 * @description As printed; left out: the whole coach.
+                 * @example 12F
+                 */
                 seat?: string;
             }[];
             /** @description Station; default: the last. */
@@ -11656,7 +11662,10 @@ export interface components {
         BookingChangeLeg: {
             /** @description Class code. */
             class: string;
-            /** @description From a search. */
+            /**
+             * @description From a search.
+             * @example 1042-20261122
+             */
             departure_id: string;
             /** @description Station code or name. */
             from: string;
@@ -12422,7 +12431,10 @@ export interface components {
             available: number;
             /** @description Of one child with a seat. Only with `child_prices`, and where there is a fare. */
             child_price?: components["schemas"]["Money"];
-            /** @description What the API calls the class. */
+            /**
+             * @description What the API calls the class.
+             * @example second
+             */
             class: string;
             /** @description Name in Chinese. */
             name: string;
@@ -12523,9 +12535,15 @@ export interface components {
         Coach: {
             /** @description Classes of its seats. */
             classes: string[];
-            /** @description As printed. */
+            /**
+             * @description As printed.
+             * @example 05
+             */
             number: string;
-            /** @description Coach type. */
+            /**
+             * @description Coach type.
+             * @example ZE
+             */
             type: string;
         };
         Compensation: {
@@ -12949,7 +12967,10 @@ export interface components {
             departure_id: string;
             /** @description See Journey. */
             fares_assumed: boolean;
-            /** @description Name of the formation. */
+            /**
+             * @description Name of the formation.
+             * @example CR400AF
+             */
             formation: string;
             /** @description See Journey. */
             formation_assumed: boolean;
@@ -14521,7 +14542,11 @@ export interface components {
             kind: "invoice" | "credit_note";
             /** @description Of a monthly invoice, such as `2026-12`. Its files are at `getMonthlyInvoiceFile`. */
             month?: string;
-            /** @description Year, then one after the other. Test sales have a series of their own. */
+            /**
+             * @description Year, then one after the other. Test sales have a series of their own.
+             * @example 2026-000012
+             * @example 2026-TEST-000003
+             */
             number: string;
             /** @description The order that it belongs to. Empty on a billing account's monthly invoice. */
             order_id: string;
@@ -14598,7 +14623,10 @@ export interface components {
             username?: string;
         } | unknown | unknown;
         Job: {
-            /** @description In the operator's zone. */
+            /**
+             * @description In the operator's zone.
+             * @example 03:00
+             */
             daily_at: string;
             /** Format: date-time */
             ended_at: string | null;
@@ -14662,7 +14690,10 @@ export interface components {
             };
         };
         JourneyPassenger: {
-            /** @description With all but its ends masked; empty without a document, or when it was erased. */
+            /**
+             * @description With all but its ends masked; empty without a document, or when it was erased.
+             * @example 1101***********02X
+             */
             document_number: string;
             document_type: components["schemas"]["DocumentType"] | null;
             /** @description Name; empty when it was erased. */
@@ -14758,7 +14789,10 @@ export interface components {
              * @description At `from`, in its local offset.
              */
             departs_at: string;
-            /** @description The service on its service day. */
+            /**
+             * @description The service on its service day.
+             * @example 1042-20261122
+             */
             departure_id: string;
             /** @description Only where it is known. */
             departure_platform?: string;
@@ -14777,7 +14811,10 @@ export interface components {
              */
             expected_departs_at: string;
             from: components["schemas"]["StationRef"];
-            /** @description Kind of service. */
+            /**
+             * @description Kind of service.
+             * @example G
+             */
             kind: string;
             line?: components["schemas"]["Line"];
             mode?: components["schemas"]["TransportMode"];
@@ -14790,7 +14827,11 @@ export interface components {
             on_sale_at?: string;
             /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
             sales_closed: boolean;
-            /** @description Train number as shown; the numbers of one run are joined by a slash. */
+            /**
+             * @description Train number as shown; the numbers of one run are joined by a slash.
+             * @example G1
+             * @example D48/D49
+             */
             service: string;
             status: components["schemas"]["LegStatus"];
             title?: components["schemas"]["ServiceTitle"];
@@ -14824,7 +14865,10 @@ export interface components {
             said: string;
             /** @enum {string} */
             status: "failed" | "waiting" | "sent";
-            /** @description Masked. */
+            /**
+             * @description Masked.
+             * @example l***@example.org
+             */
             to: string;
             /** Format: date-time */
             written_at: string;
@@ -14974,7 +15018,10 @@ export interface components {
              * @description Whole minor units of the currency (fen, cents).
              */
             amount: number;
-            /** @description ISO 4217 code. */
+            /**
+             * @description ISO 4217 code.
+             * @example CNY
+             */
             currency: string;
             /** @description The number of decimals in `amount`, from ISO 4217: 0 for ISK, 3 for KWD. Absent when it is 2. */
             exponent?: number;
@@ -15156,7 +15203,10 @@ export interface components {
         NewChange: {
             /** @description Class code, e.g. second. */
             class: string;
-            /** @description From a search. */
+            /**
+             * @description From a search.
+             * @example 1042-20261122
+             */
             departure_id: string;
             /** @description Station code (a name is understood, too). */
             from: string;
@@ -15266,7 +15316,10 @@ export interface components {
         NewLeg: {
             /** @description Class code, e.g. second. */
             class: string;
-            /** @description From a search. */
+            /**
+             * @description From a search.
+             * @example 1042-20261122
+             */
             departure_id: string;
             /** @description Station code (a name is understood, too). */
             from: string;
@@ -15287,7 +15340,12 @@ export interface components {
             standing?: "never" | "if_no_seat" | "only";
             /** @description Station code (a name is understood, too). */
             to: string;
-            /** @description Seat preference, met where possible: letters in relative rows (`1A 1B 2F`), or `window`, `aisle`, `middle`, `lower`, `upper` with numbers (`window=2`), `together`. With `strictly`, the order fails with `wish_not_met` instead of taking other seats. Cannot be combined with `seats`. */
+            /**
+             * @description Seat preference, met where possible: letters in relative rows (`1A 1B 2F`), or `window`, `aisle`, `middle`, `lower`, `upper` with numbers (`window=2`), `together`. With `strictly`, the order fails with `wish_not_met` instead of taking other seats. Cannot be combined with `seats`.
+             * @example 1A 1B
+             * @example window
+             * @example lower=2 upper=1
+             */
             wish?: string;
         };
         NewNotificationChannel: {
@@ -15356,7 +15414,10 @@ export interface components {
             preview?: string;
         };
         NewPhone: {
-            /** @description With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter. */
+            /**
+             * @description With the country code, unless it is of the operator's country (in China, a mobile number). Separators and full-width digits do not matter.
+             * @example +86 138 0013 8000
+             */
             phone: string;
         };
         NewPromoCode: {
@@ -16187,7 +16248,10 @@ export interface components {
             groups: components["schemas"]["PassGroup"][];
         };
         Passenger: {
-            /** @description With all but its ends masked; empty without a document, or when it was erased. */
+            /**
+             * @description With all but its ends masked; empty without a document, or when it was erased.
+             * @example 1101***********02X
+             */
             document_number: string;
             document_type: components["schemas"]["DocumentType"] | null;
             /** @description Name; empty when it was erased. */
@@ -16229,6 +16293,7 @@ export interface components {
             }[];
         };
         PassengerText: {
+            /** @example email.greeting */
             key: string;
             original: string;
             /** @description The operator's version. Absent if there is none. */
@@ -16415,7 +16480,10 @@ export interface components {
             watch_jobs: components["schemas"]["WatchJob"][];
         };
         Phone: {
-            /** @description E.164. */
+            /**
+             * @description E.164.
+             * @example +8613800138000
+             */
             phone: string | null;
         };
         PhoneSignIn: {
@@ -16432,20 +16500,34 @@ export interface components {
             sms_code: string;
         };
         PlaceClass: {
-            /** @description What the API calls the class. */
+            /**
+             * @description What the API calls the class.
+             * @example second
+             */
             class: string;
-            /** @description Name in Chinese. */
+            /**
+             * @description Name in Chinese.
+             * @example 二等座
+             */
             name: string;
-            /** @description Name in English. */
+            /**
+             * @description Name in English.
+             * @example Second class
+             */
             name_en: string;
         };
         /** @description A station, or all stations of a city. */
         PlaceMatch: {
-            /** @description What to send as `from` or `to` for this place: a station's code, or else the name. */
+            /**
+             * @description What to send as `from` or `to` for this place: a station's code, or else the name.
+             * @example VNP
+             */
             code: string;
             /** @enum {string} */
             kind: "station" | "city";
+            /** @example 北京南 */
             name: string;
+            /** @example Beijing South */
             name_en: string;
             /** @description Of a station that has a namesake elsewhere: the nearest one with another name. */
             near?: string;
@@ -16817,7 +16899,46 @@ export interface components {
             /** @description In any case. */
             username?: string;
         } | unknown | unknown | unknown;
-        /** @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost. */
+        /**
+         * @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost.
+         * @example {
+         *       "order_id": "0194f7a1c5d2700083b65a1f0c9e4d27",
+         *       "quote": "0000000000000000000000000000c35a",
+         *       "valid_until": "2026-11-22T06:31:40+00:00",
+         *       "fee": {
+         *         "amount": 2750,
+         *         "currency": "CNY"
+         *       },
+         *       "to_pay": {
+         *         "amount": 0,
+         *         "currency": "CNY"
+         *       },
+         *       "to_return": {
+         *         "amount": 52550,
+         *         "currency": "CNY"
+         *       },
+         *       "tickets": [
+         *         {
+         *           "ticket_ids": [
+         *             "0194f7a1c5d2700083b65a1f0c9e4d27-1"
+         *           ],
+         *           "price": {
+         *             "amount": 55300,
+         *             "currency": "CNY"
+         *           },
+         *           "new_price": null,
+         *           "fee": {
+         *             "amount": 2750,
+         *             "currency": "CNY"
+         *           },
+         *           "difference_fee": {
+         *             "amount": 0,
+         *             "currency": "CNY"
+         *           }
+         *         }
+         *       ]
+         *     }
+         */
         Quote: {
             /** @description The part of `to_return`, if any, that the buyer has from a chargeback or a refund at the provider. It is not sent again. */
             already_returned?: components["schemas"]["Money"];
@@ -16953,6 +17074,7 @@ export interface components {
             owner?: components["schemas"]["OrderCustomer"];
             /** @description Of a gift card or pass. */
             product?: components["schemas"]["ProductName"];
+            /** @example V-1042 */
             register_id: string;
             /** @description Of a pass with a number of rides. */
             rides_left?: number;
@@ -17427,7 +17549,10 @@ export interface components {
             /** @description Across the coach from 0, aisles not counted. */
             column: number;
             kept_for?: components["schemas"]["SeatExtra"];
-            /** @description As printed. */
+            /**
+             * @description As printed.
+             * @example 12F
+             */
             label: string;
             position: components["schemas"]["SeatPosition"];
             /** @description Row, or compartment for berths; from 1. */
@@ -17435,9 +17560,15 @@ export interface components {
             status: components["schemas"]["SeatStatus"];
         };
         SeatChoice: {
-            /** @description Coach number as printed. */
+            /**
+             * @description Coach number as printed.
+             * @example 05
+             */
             coach: string;
-            /** @description Seat label as printed. */
+            /**
+             * @description Seat label as printed.
+             * @example 12F
+             */
             seat: string;
         };
         /** @description The extra that a seat belongs to. An order that names the seat without it is refused as `seat_kept_for_extra`. */
@@ -17523,7 +17654,10 @@ export interface components {
             sessions: components["schemas"]["OpenSession"][];
         };
         SetPlatform: {
-            /** @description At most 32 bytes; null or empty clears it. */
+            /**
+             * @description At most 32 bytes; null or empty clears it.
+             * @example 7A
+             */
             platform: string | null;
             /** @description By code or name. */
             station: string;
@@ -17537,7 +17671,10 @@ export interface components {
             child_age_limit: number;
             /** @description Children cannot travel alone. */
             children_need_adult: boolean;
-            /** @description The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. Absent while nothing implies one. */
+            /**
+             * @description The operator's, in ISO 3166-1. Phone numbers and invoice addresses default to it. Absent while nothing implies one.
+             * @example CN
+             */
             country?: string;
             /** @description ISO 4217 code of all prices. */
             currency: string;
@@ -17644,7 +17781,10 @@ export interface components {
             web_sales_end_minutes?: number;
             /** @description Buyers can pay inside WeChat, with the device `wechat`. */
             wechat_jsapi?: boolean;
-            /** @description The operator's time zone. */
+            /**
+             * @description The operator's time zone.
+             * @example Asia/Shanghai
+             */
             zone: string;
         };
         SettingsHistoryEntry: {
@@ -17771,7 +17911,10 @@ export interface components {
             };
         };
         ShopAppearanceChange: {
-            /** @description A hex value. */
+            /**
+             * @description A hex value.
+             * @example #0b5cad
+             */
             color?: string | null;
             /** @description Files of at most 180,000 bytes each. */
             images?: {
@@ -18001,26 +18144,47 @@ export interface components {
         };
         Station: {
             address?: string;
-            /** @description City; empty when unknown. */
+            /**
+             * @description City; empty when unknown.
+             * @example 北京
+             */
             city: string;
-            /** @description The city in English; empty when unknown. */
+            /**
+             * @description The city in English; empty when unknown.
+             * @example Beijing
+             */
             city_en: string;
-            /** @description Unique station code. */
+            /**
+             * @description Unique station code.
+             * @example BJP
+             */
             code: string;
             /** @description The feed named no code: this one was made by the importer. */
             code_assumed: boolean;
-            /** @description Pinyin initials. */
+            /**
+             * @description Pinyin initials.
+             * @example bj
+             */
             initials: string;
             /** @description Its position on a public map, if the timetable has one. */
             map_url?: string;
-            /** @description Name as printed. */
+            /**
+             * @description Name as printed.
+             * @example 北京
+             */
             name: string;
-            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            /**
+             * @description English name. Where the timetable has none, one derived from the pinyin, or else `name`.
+             * @example Beijing
+             */
             name_en: string;
             /** @description Of a station that has a namesake elsewhere: the nearest one with another name. */
             near?: string;
             near_en?: string;
-            /** @description Pinyin, or the lower-case name. */
+            /**
+             * @description Pinyin, or the lower-case name.
+             * @example beijing
+             */
             pinyin: string;
         };
         StationMatch: {
@@ -18036,13 +18200,22 @@ export interface components {
         StationRef: {
             /** @description In searches, departures and orders, if it has one. */
             address?: string;
-            /** @description Unique station code. */
+            /**
+             * @description Unique station code.
+             * @example BJP
+             */
             code: string;
             /** @description How to find it. Likewise. */
             directions?: string;
-            /** @description Name as printed. */
+            /**
+             * @description Name as printed.
+             * @example 北京
+             */
             name: string;
-            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            /**
+             * @description English name. Where the timetable has none, one derived from the pinyin, or else `name`.
+             * @example Beijing
+             */
             name_en: string;
         };
         Stations: {
@@ -18088,7 +18261,10 @@ export interface components {
             expected_departs_at: string | null;
             /** @description Station name. */
             name: string;
-            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            /**
+             * @description English name. Where the timetable has none, one derived from the pinyin, or else `name`.
+             * @example Beijing
+             */
             name_en: string;
             /** @description Only where it is known. */
             platform?: string;
@@ -18182,9 +18358,15 @@ export interface components {
             waitlist_requests: number;
         };
         TextTranslation: {
-            /** @description The English text, such as a `name_en`, or else the only one. */
+            /**
+             * @description The English text, such as a `name_en`, or else the only one.
+             * @example Nuremberg
+             */
             source: string;
-            /** @description One line of at most 1,000 bytes, or a page's Markdown of at most 100,000. Empty deletes it. */
+            /**
+             * @description One line of at most 1,000 bytes, or a page's Markdown of at most 100,000. Empty deletes it.
+             * @example Nürnberg
+             */
             text: string;
         };
         Ticket: {
@@ -18447,7 +18629,10 @@ export interface components {
             balance: components["schemas"]["Money"];
             /** @description What cannot be spent, because its payment was reversed or is disputed. */
             blocked?: components["schemas"]["Money"];
-            /** @description Whoever knows it can spend the balance. */
+            /**
+             * @description Whoever knows it can spend the balance.
+             * @example 7K3M-Q9TD-X2VB-5HWN-R8FC
+             */
             code: string;
             /**
              * @description Present if it was bought without real money. It pays only in test mode, for test orders.
@@ -24001,6 +24186,7 @@ export interface operations {
                         unsellable: components["schemas"]["Unsellable"];
                         /** @description About extras, passes and vouchers that are already sold. They do not prevent the activation. */
                         warnings?: {
+                            /** @example extra_over_capacity */
                             code: string;
                             detail: string;
                             detail_zh: string;
@@ -24391,7 +24577,12 @@ export interface operations {
                     comment?: string;
                     /** @description Only checks the values and reports the impact. */
                     dry_run?: boolean;
-                    /** @description By name. Null restores the default. */
+                    /**
+                     * @description By name. Null restores the default.
+                     * @example {
+                     *       "hold-seconds": 900
+                     *     }
+                     */
                     values: {
                         [key: string]: components["schemas"]["SettingValue"];
                     };
@@ -35181,6 +35372,24 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "notices": [
+                     *         {
+                     *           "number": 7,
+                     *           "at": "2026-11-22T06:30:00Z",
+                     *           "kind": "moved",
+                     *           "order_id": "5f0c0f5a1e7b4c2f9d3a8b6c4e2f1a0b",
+                     *           "new_order_id": "9a3b1c0d2e4f5a6b7c8d9e0f1a2b3c4d",
+                     *           "returned": {
+                     *             "amount": 0,
+                     *             "currency": "CNY"
+                     *           }
+                     *         }
+                     *       ],
+                     *       "next_cursor": null
+                     *     }
+                     */
                     "application/json": components["schemas"]["Notices"];
                 };
             };

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { ChevronDown, ChevronRight } from 'lucide-vue-next'
+import { ChevronDown, ChevronRight } from '@lucide/vue'
 import BrandMark from './BrandMark.vue'
 import SidebarGroups from './SidebarGroups.vue'
 import { useNavigation } from './useNavigation'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check, CircleUser } from 'lucide-vue-next'
+import { Check, CircleUser } from '@lucide/vue'
 import {
   DropdownMenuContent, DropdownMenuItem, DropdownMenuItemIndicator, DropdownMenuLabel, DropdownMenuPortal, DropdownMenuRadioGroup,
   DropdownMenuRadioItem, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A button that opens a menu of actions. With `compact` it is an icon, and `label` is its accessible name.
-import { ChevronDown, Ellipsis } from 'lucide-vue-next'
+import { ChevronDown, Ellipsis } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import UiButton from '@/ui/UiButton.vue'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A page: its heading, which is the route's title by default, its actions and its content.
-import { ChevronLeft } from 'lucide-vue-next'
+import { ChevronLeft } from '@lucide/vue'
 import { useRoute, type RouteLocationRaw } from 'vue-router'
 
 defineProps<{ heading?: string; description?: string; back?: { to: RouteLocationRaw; text: string } }>()

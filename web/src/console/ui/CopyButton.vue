@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
-import { Copy } from 'lucide-vue-next'
+import { Copy } from '@lucide/vue'
 import { toast } from '@/console/composables/toast'
 
 // `name` says what is copied, for screen readers.

@@ -2,8 +2,7 @@
 // A table of a server-side `list`, with its states and paging, or of `rows` that are all there.
 import { computed, ref } from 'vue'
 import { useRouter, type RouteLocationRaw } from 'vue-router'
-import { getCoreRowModel, getSortedRowModel, useVueTable, type ColumnDef, type SortingState } from '@tanstack/vue-table'
-import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-vue-next'
+import { ArrowDown, ArrowUp, ChevronsUpDown } from '@lucide/vue'
 import { locale } from '@/i18n'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -34,47 +33,28 @@ const textOf = (column: Column<Row>, row: Row) => (column.text ? column.text(row
 const compare = (a: unknown, b: unknown) =>
   typeof a === 'number' && typeof b === 'number' ? a - b : String(a ?? '').localeCompare(String(b ?? ''), locale.value, { numeric: true })
 
-const sorting = computed<SortingState>(() => {
-  const sort = props.list?.sort ?? ownSort.value
-  return sort ? [{ id: sort.replace(/^-/, ''), desc: sort.startsWith('-') }] : []
-})
-const definitions = computed(() =>
-  props.columns.map((column): ColumnDef<Row> => ({
-    id: column.id,
-    accessorFn: (row) => column.sortBy?.(row) ?? textOf(column, row),
-    enableSorting: column.sortable === true,
-    sortingFn: (a, b, id) => compare(a.getValue(id), b.getValue(id)),
-    sortDescFirst: column.numeric === true,
-  })),
-)
-const table = useVueTable({
-  get data() {
-    return data.value ?? []
-  },
-  get columns() {
-    return definitions.value
-  },
-  state: {
-    get sorting() {
-      return sorting.value
-    },
-  },
-  manualSorting: props.list !== undefined,
-  enableSortingRemoval: false,
-  enableMultiSort: false,
-  getRowId: (row, index) => String(props.rowKey?.(row) ?? index),
-  getCoreRowModel: getCoreRowModel(),
-  getSortedRowModel: getSortedRowModel(),
-  onSortingChange(update) {
-    const [first] = typeof update === 'function' ? update(sorting.value) : update
-    const sort = first ? `${first.desc ? '-' : ''}${first.id}` : ''
-    const { list } = props
-    if (list) list.sort = sort
-    else ownSort.value = sort
-  },
+// A column's id, after a minus if the order is descending.
+const sort = computed(() => props.list?.sort ?? ownSort.value)
+const direction = ({ id }: Column<Row>) => (sort.value === id ? 'asc' : sort.value === `-${id}` ? 'desc' : undefined)
+
+function toggleSort(column: Column<Row>): void {
+  const isDescending = direction(column) ? direction(column) === 'asc' : column.numeric
+  const next = isDescending ? `-${column.id}` : column.id
+  const { list } = props
+  if (list) list.sort = next
+  else ownSort.value = next
+}
+
+// The server sorts a list.
+const shownRows = computed(() => {
+  const rows = (data.value ?? []).map((row, index) => ({ row, key: props.rowKey?.(row) ?? index }))
+  const column = props.list ? undefined : props.columns.find(direction)
+  if (!column) return rows
+  const valueOf = (row: Row) => column.sortBy?.(row) ?? textOf(column, row)
+  const sign = direction(column) === 'desc' ? -1 : 1
+  return rows.sort((a, b) => sign * compare(valueOf(a.row), valueOf(b.row)))
 })
 
-const direction = (column: Column<Row>) => table.getColumn(column.id)?.getIsSorted() || undefined
 const ariaSort = { asc: 'ascending', desc: 'descending' } as const
 const arrows = { asc: ArrowUp, desc: ArrowDown, none: ChevronsUpDown }
 const cellClass = (column: Column<Row>) => [column.numeric ? 'text-end whitespace-nowrap' : 'text-start', { 'max-sm:hidden': column.secondary }]
@@ -107,7 +87,7 @@ function open(row: Row, event: MouseEvent) {
               class="table-cell-padding font-medium whitespace-nowrap"
               :class="cellClass(column)"
             >
-              <button v-if="column.sortable" type="button" class="inline-flex min-h-6 items-center gap-1 hover:text-ink" @click="table.getColumn(column.id)?.toggleSorting()">
+              <button v-if="column.sortable" type="button" class="inline-flex min-h-6 items-center gap-1 hover:text-ink" @click="toggleSort(column)">
                 {{ column.header }}
                 <component :is="arrows[direction(column) ?? 'none']" class="size-3.5" aria-hidden="true" />
               </button>
@@ -117,8 +97,8 @@ function open(row: Row, event: MouseEvent) {
         </thead>
         <tbody>
           <tr
-            v-for="{ id, original: row } in table.getRowModel().rows"
-            :key="id"
+            v-for="{ key, row } in shownRows"
+            :key="key"
             class="border-b border-line last:border-0 hover:bg-paper"
             :class="{ 'cursor-pointer': rowLink?.(row) }"
             @click="open(row, $event)"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Inbox } from 'lucide-vue-next'
+import { Inbox } from '@lucide/vue'
 
 defineProps<{ heading?: string; text?: string }>()
 </script>

@@ -15,7 +15,7 @@ const letters = ref('')
 
 const { run: draw, pending, problem } = useAsyncAction(async () => {
   const { token, puzzle } = await api.challenge('picture')
-  picture.value = { token, image: String(puzzle['image']) }
+  picture.value = { token, image: (puzzle as { image: string }).image }
   letters.value = ''
 })
 </script>

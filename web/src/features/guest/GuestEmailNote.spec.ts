@@ -1,9 +1,11 @@
 import { mount } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
 import { expect, it, vi } from 'vitest'
 import { ref } from 'vue'
 import { sampleBooking } from '@/test-samples'
 import GuestEmailNote from './GuestEmailNote.vue'
 
+setActivePinia(createPinia())
 const stored = ref('wei@example.org')
 vi.mock('./guestStore', () => ({ useGuestStore: () => ({ emailOf: () => stored.value, setEmail: (_: string, address: string) => (stored.value = address) }) }))
 

@@ -1,9 +1,11 @@
+import { createPinia, setActivePinia } from 'pinia'
 import { expect, test } from 'vitest'
 import { useSettingsStore } from '@/stores/settings'
 import type { Settings } from '@/api/types'
 import { contactError, contactOf } from './useContactField'
 
 function errorsWith(settings: Partial<Settings>) {
+  setActivePinia(createPinia())
   useSettingsStore().settings = settings as Settings
   return ['', '138 0013 8000', 'kim@example.org', 'kim'].map(contactError)
 }

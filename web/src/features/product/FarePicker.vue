@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The fares of a class side by side, with their prices and terms. `products` has their names. A phone has room for the terms of the chosen one only.
 import { computed, useId } from 'vue'
-import { Check, Coins, X } from 'lucide-vue-next'
+import { Check, Coins, X } from '@lucide/vue'
 import type { FareOffer, Product } from '@/api/types'
 import { money } from '@/i18n/format'
 import { hasEnough } from './fareChoice'

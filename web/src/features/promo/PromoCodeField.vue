@@ -3,7 +3,7 @@
 // the server refused the model, and `discount` what it took off. `note` says when it will count, where no quote follows.
 import { computed, nextTick, onScopeDispose, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { TicketPercent } from 'lucide-vue-next'
+import { TicketPercent } from '@lucide/vue'
 import type { Money } from '@/api/types'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A link to a station on a map. There is none without its position, or without a network.
 import { computed, watch } from 'vue'
-import { MapPin } from 'lucide-vue-next'
+import { MapPin } from '@lucide/vue'
 import type { StationRef } from '@/api/types'
 import { placeName } from '@/i18n/placeName'
 import { useStationStore } from '@/stores/stations'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Pays an order, or part of it, with vouchers.
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import { Gift } from 'lucide-vue-next'
+import { Gift } from '@lucide/vue'
 import type { Order } from '@/api/types'
 import { useOrderActions } from '@/features/order/useOrderActions'
 import { productText as pt } from '@/features/product/productText'

@@ -1,4 +1,4 @@
-import { Shuffle } from 'lucide-vue-next'
+import { Shuffle } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

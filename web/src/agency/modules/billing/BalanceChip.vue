@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { Wallet } from 'lucide-vue-next'
+import { Wallet } from '@lucide/vue'
 import { useMembership } from '../../shared/membership'
 import { ledgerAmount } from '../../shared/ledgerMoney'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A top-up's QR code, then its outcome.
 import { useIntervalFn } from '@vueuse/core'
-import { CircleCheck } from 'lucide-vue-next'
+import { CircleCheck } from '@lucide/vue'
 import { useFormat } from '@/console/composables/useFormat'
 import { useResource } from '@/console/composables/useResource'
 import AsyncContent from '@/console/ui/AsyncContent.vue'

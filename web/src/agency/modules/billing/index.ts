@@ -1,5 +1,5 @@
 import { watch } from 'vue'
-import { Wallet } from 'lucide-vue-next'
+import { Wallet } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 import { useSessionStore } from '@/stores/session'
 import { loadLedgerCurrency } from '../../shared/ledgerMoney'

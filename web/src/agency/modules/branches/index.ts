@@ -1,4 +1,4 @@
-import { Network } from 'lucide-vue-next'
+import { Network } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

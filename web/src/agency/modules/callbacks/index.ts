@@ -1,4 +1,4 @@
-import { Webhook } from 'lucide-vue-next'
+import { Webhook } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

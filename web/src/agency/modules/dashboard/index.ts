@@ -1,4 +1,4 @@
-import { LayoutDashboard } from 'lucide-vue-next'
+import { LayoutDashboard } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

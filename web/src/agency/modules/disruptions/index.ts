@@ -1,4 +1,4 @@
-import { TriangleAlert } from 'lucide-vue-next'
+import { TriangleAlert } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 import { hasRail } from '../../shared/rail'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { Plus, Undo2 } from 'lucide-vue-next'
+import { Plus, Undo2 } from '@lucide/vue'
 import FormField from '@/console/ui/FormField.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiSelect from '@/ui/UiSelect.vue'

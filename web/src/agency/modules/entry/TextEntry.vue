@@ -2,7 +2,7 @@
 // One box for typed or spoken requests. It only proposes tasks, and cannot submit one.
 import { computed, ref, shallowRef, useId } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { Mic, Square } from 'lucide-vue-next'
+import { Mic, Square } from '@lucide/vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { reasonText } from '@/i18n/serverTexts'
 import UiButton from '@/ui/UiButton.vue'

@@ -1,4 +1,4 @@
-import { SquarePen } from 'lucide-vue-next'
+import { SquarePen } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

@@ -52,13 +52,17 @@ export function useVoice(onText: (text: string, isFinal: boolean) => void): Voic
   function listen(where: Processing): void {
     isLocal.value = where === 'local'
     if (speech.recognition && browser?.available) Object.assign(speech.recognition, { processLocally: isLocal.value })
-    speech.result.value = ''
-    speech.isFinal.value = false
     speech.error.value = undefined
     speech.start()
   }
 
-  watch([speech.result, speech.isFinal], ([text, isFinal]) => text && onText(text, isFinal))
+  // VueUse's `result` would not change when a sentence is said twice.
+  if (speech.recognition) {
+    speech.recognition.onresult = ({ results, resultIndex }) => {
+      const result = results[resultIndex]
+      if (result?.[0]?.transcript) onText(result[0].transcript, result.isFinal)
+    }
+  }
   watch(speech.error, (error) => error && speech.stop())
   // VueUse's own stop needs a watcher that is gone by then, which would leave the microphone open.
   onScopeDispose(() => speech.recognition?.abort())

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { Check } from 'lucide-vue-next'
+import { Check } from '@lucide/vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useResource } from '@/console/composables/useResource'
 import AsyncContent from '@/console/ui/AsyncContent.vue'

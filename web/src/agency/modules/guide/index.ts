@@ -1,4 +1,4 @@
-import { ListChecks } from 'lucide-vue-next'
+import { ListChecks } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

@@ -1,4 +1,4 @@
-import { SquareTerminal } from 'lucide-vue-next'
+import { SquareTerminal } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 import { useSettingsStore } from '@/stores/settings'
 import { hasRail } from '../../shared/rail'

@@ -1,4 +1,4 @@
-import { KeyRound } from 'lucide-vue-next'
+import { KeyRound } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

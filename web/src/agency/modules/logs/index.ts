@@ -1,4 +1,4 @@
-import { ScrollText } from 'lucide-vue-next'
+import { ScrollText } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

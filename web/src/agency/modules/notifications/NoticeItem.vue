@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { Check } from 'lucide-vue-next'
+import { Check } from '@lucide/vue'
 import { useFormat } from '@/console/composables/useFormat'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import { useAccessStore } from '@/stores/access'

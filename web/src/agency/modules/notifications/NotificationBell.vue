@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { Bell } from 'lucide-vue-next'
+import { Bell } from '@lucide/vue'
 import { useResource } from '@/console/composables/useResource'
 import { useLive } from '../../shared/live'
 import { listNotices } from './api'

@@ -1,4 +1,4 @@
-import { Building2 } from 'lucide-vue-next'
+import { Building2 } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

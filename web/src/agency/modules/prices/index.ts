@@ -1,4 +1,4 @@
-import { Tags } from 'lucide-vue-next'
+import { Tags } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

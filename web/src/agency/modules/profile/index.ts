@@ -1,4 +1,4 @@
-import { CircleUser } from 'lucide-vue-next'
+import { CircleUser } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

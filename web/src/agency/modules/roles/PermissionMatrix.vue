@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The agency permissions against the roles that have any of them.
 import { computed } from 'vue'
-import { Check } from 'lucide-vue-next'
+import { Check } from '@lucide/vue'
 import type { Permission, Role } from '@/console/modules/access/api'
 import { permissionTitle, roleTitle } from '@/console/modules/access/names'
 import { groupPermissions } from './groups'

@@ -2,7 +2,7 @@
 // The roles with their holders.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { X } from 'lucide-vue-next'
+import { X } from '@lucide/vue'
 import { confirmAction } from '@/console/composables/confirm'
 import { useFormat } from '@/console/composables/useFormat'
 import { accessApi, type Grant, type Role } from '@/console/modules/access/api'

@@ -1,4 +1,4 @@
-import { ShieldCheck } from 'lucide-vue-next'
+import { ShieldCheck } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

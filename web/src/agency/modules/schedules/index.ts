@@ -1,4 +1,4 @@
-import { CalendarClock } from 'lucide-vue-next'
+import { CalendarClock } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

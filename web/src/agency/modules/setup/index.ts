@@ -1,4 +1,4 @@
-import { BadgeInfo } from 'lucide-vue-next'
+import { BadgeInfo } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 import { useShopStore } from '@/features/shop/store'
 import { hasRail } from '../../shared/rail'

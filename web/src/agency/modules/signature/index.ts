@@ -1,4 +1,4 @@
-import { FileSearch } from 'lucide-vue-next'
+import { FileSearch } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

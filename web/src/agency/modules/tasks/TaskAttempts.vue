@@ -2,7 +2,7 @@
 // Each time that a terminal took the task, with the commands that it typed and the screens that it got.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { Download } from 'lucide-vue-next'
+import { Download } from '@lucide/vue'
 import PageSection from '@/console/ui/PageSection.vue'
 import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'

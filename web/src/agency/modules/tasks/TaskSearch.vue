@@ -2,7 +2,7 @@
 // The top bar's search button, and its shortcut Ctrl+K.
 import { ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { Search } from 'lucide-vue-next'
+import { Search } from '@lucide/vue'
 import SearchDialog from './SearchDialog.vue'
 
 const isOpen = ref(false)

@@ -1,4 +1,4 @@
-import { ListTodo } from 'lucide-vue-next'
+import { ListTodo } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

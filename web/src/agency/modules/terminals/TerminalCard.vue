@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef } from 'vue'
 import { useIntersectionObserver } from '@vueuse/core'
-import { Monitor } from 'lucide-vue-next'
+import { Monitor } from '@lucide/vue'
 import { useFormat } from '@/console/composables/useFormat'
 import { useAccessStore } from '@/stores/access'
 import type { Terminal } from './api'

@@ -1,4 +1,4 @@
-import { Monitor } from 'lucide-vue-next'
+import { Monitor } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

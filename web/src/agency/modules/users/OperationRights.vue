@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // Which operations a member may submit, and why.
-import { Check, Minus } from 'lucide-vue-next'
+import { Check, Minus } from '@lucide/vue'
 import { taskTypes } from '../../shared/tasks'
 import type { Member } from './api'
 import { reasonFor } from './rights'

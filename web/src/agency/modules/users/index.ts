@@ -1,4 +1,4 @@
-import { Users } from 'lucide-vue-next'
+import { Users } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

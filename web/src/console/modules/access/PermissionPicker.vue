@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Permissions by area, with a search. A group's checkbox acts on those of its permissions that are shown.
 import { computed, ref } from 'vue'
-import { ChevronDown } from 'lucide-vue-next'
+import { ChevronDown } from '@lucide/vue'
 import FormField from '../../ui/FormField.vue'
 import type { Permission, PermissionGroup } from './api'
 import { inGroups, permissionTitle } from './names'

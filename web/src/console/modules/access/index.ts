@@ -1,4 +1,4 @@
-import { KeyRound, ShieldCheck, UserCog } from 'lucide-vue-next'
+import { KeyRound, ShieldCheck, UserCog } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { Stamp } from 'lucide-vue-next'
+import { Stamp } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { School } from 'lucide-vue-next'
+import { School } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -3,7 +3,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useWindowFocus } from '@vueuse/core'
-import { CircleCheck, FilePen } from 'lucide-vue-next'
+import { CircleCheck, FilePen } from '@lucide/vue'
 import { useAccessStore } from '@/stores/access'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import LinkButton from '../../ui/LinkButton.vue'

@@ -3,7 +3,7 @@
 import { computed, onScopeDispose, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useDropZone, useIntervalFn } from '@vueuse/core'
-import { Upload } from 'lucide-vue-next'
+import { Upload } from '@lucide/vue'
 import { asProblem, type Problem } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'

@@ -2,7 +2,7 @@
 // The editor of a stop list. It is worked by keyboard, and takes a paste from a spreadsheet.
 import { computed, nextTick, reactive, ref, shallowRef, useId, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { ArrowDown, ArrowUp, BetweenHorizontalStart, Plus, X } from 'lucide-vue-next'
+import { ArrowDown, ArrowUp, BetweenHorizontalStart, Plus, X } from '@lucide/vue'
 import { asProblem, type Problem } from '@/api/problem'
 import { useProblemText } from '@/composables/useProblemText'
 import UiButton from '@/ui/UiButton.vue'

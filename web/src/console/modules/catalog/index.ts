@@ -1,4 +1,4 @@
-import { CalendarDays, ChartNoAxesGantt, FilePen, GitMerge, History, MapPin, Route, Waypoints } from 'lucide-vue-next'
+import { CalendarDays, ChartNoAxesGantt, FilePen, GitMerge, History, MapPin, Route, Waypoints } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 const servicePage = () => import('./services/ServicePage.vue')

@@ -1,4 +1,4 @@
-import { ClockAlert } from 'lucide-vue-next'
+import { ClockAlert } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -3,7 +3,7 @@
 // With `isHolder` the row is of a pass's holder.
 import { computed, nextTick, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { X } from 'lucide-vue-next'
+import { X } from '@lucide/vue'
 import type { ExtraOffer, NewPassenger } from '@/api/types'
 import { kindOf, lapInfant, withKind, type PassengerKind } from '@/features/passenger/passengerKind'
 import { documentTypes, needsDocument, normalNumber } from '@/features/passenger/passengerRules'

@@ -2,7 +2,7 @@
 // Prints the valid tickets and the cash receipt of an order's booking. With `shortcut`, F8 does too.
 // A sale that `isNew` has no other orders, and so prints even while the order store is behind.
 import { computed } from 'vue'
-import { Printer } from 'lucide-vue-next'
+import { Printer } from '@lucide/vue'
 import type { Order } from '@/api/types'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'

@@ -2,7 +2,7 @@
 // A cash shift: its totals, its movements and its report.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { Printer } from 'lucide-vue-next'
+import { Printer } from '@lucide/vue'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'

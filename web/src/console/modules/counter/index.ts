@@ -1,4 +1,4 @@
-import { Banknote, Store } from 'lucide-vue-next'
+import { Banknote, Store } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 import { forgetRequestsOnSignOut } from './storedRequests'
 

@@ -1,4 +1,4 @@
-import { Users, Wallet } from 'lucide-vue-next'
+import { Users, Wallet } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

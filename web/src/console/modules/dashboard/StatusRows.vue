@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Labelled values. A row with `to` leads to the list behind it.
 import { RouterLink } from 'vue-router'
-import { ChevronRight } from 'lucide-vue-next'
+import { ChevronRight } from '@lucide/vue'
 import StatusTag, { type Tone } from '../../ui/StatusTag.vue'
 
 export interface StatusRow {

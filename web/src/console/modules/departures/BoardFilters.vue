@@ -4,7 +4,7 @@ export type Filters = Record<'date' | 'until' | 'station' | 'train' | 'state' | 
 
 <script setup lang="ts">
 import { computedAsync, watchDebounced } from '@vueuse/core'
-import { ChevronLeft, ChevronRight } from 'lucide-vue-next'
+import { ChevronLeft, ChevronRight } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { List } from '@/console/composables/useList'

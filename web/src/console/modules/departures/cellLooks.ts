@@ -1,4 +1,4 @@
-import { Check, Clock, Lock } from 'lucide-vue-next'
+import { Check, Clock, Lock } from '@lucide/vue'
 import type { Component } from 'vue'
 import type { Cell } from './seatRows'
 

@@ -1,4 +1,4 @@
-import { CalendarClock, PhoneOutgoing } from 'lucide-vue-next'
+import { CalendarClock, PhoneOutgoing } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A small number with buttons for a thumb.
-import { Minus, Plus } from 'lucide-vue-next'
+import { Minus, Plus } from '@lucide/vue'
 import UiButton from '@/ui/UiButton.vue'
 
 defineProps<{ label: string; max: number }>()

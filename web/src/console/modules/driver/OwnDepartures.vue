@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The driver's departures by day. Those of the next 24 hours are downloaded for boarding without a network.
 import { computed, watch } from 'vue'
-import { ChevronRight } from 'lucide-vue-next'
+import { ChevronRight } from '@lucide/vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { serviceTitle } from '@/features/journey/serviceTitle'
 import { clockTime, dayOf, dayText } from '@/i18n/format'

@@ -3,7 +3,7 @@
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
-import { Clock, ScanLine, Ticket } from 'lucide-vue-next'
+import { Clock, ScanLine, Ticket } from '@lucide/vue'
 import { delayText } from '@/features/journey/delayText'
 import { minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The tickets of a sale on board, for the buyer to photograph, or to print.
-import { Printer } from 'lucide-vue-next'
+import { Printer } from '@lucide/vue'
 import CodePicture from '@/features/ticket/CodePicture.vue'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'

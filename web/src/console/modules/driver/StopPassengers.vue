@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Who gets on and off at the chosen stop, or whoever matches the search.
 import { computed, ref } from 'vue'
-import { ChevronRight } from 'lucide-vue-next'
+import { ChevronRight } from '@lucide/vue'
 import { clockTime } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiButton from '@/ui/UiButton.vue'

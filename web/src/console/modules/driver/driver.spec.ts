@@ -142,7 +142,7 @@ it('returns to an unanswered sale after a long dead zone, and does not show a vo
   await press('Try again')
   expect(sell.mock.calls).toEqual([[run.departure_id, { total: 900 }, 'first']])
   expect(view.find('dialog').exists()).toBe(false)
-  expect(sessionStorage).toHaveLength(0)
+  expect(Object.keys(sessionStorage).filter((key) => key.startsWith('chepiao.'))).toEqual([])
 })
 
 it('repeats an unanswered sale under its own id after the departure has got another', async () => {

@@ -1,4 +1,4 @@
-import { ClipboardCheck } from 'lucide-vue-next'
+import { ClipboardCheck } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { BookOpen, PlugZap, Undo2 } from 'lucide-vue-next'
+import { BookOpen, PlugZap, Undo2 } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { ShieldAlert } from 'lucide-vue-next'
+import { ShieldAlert } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

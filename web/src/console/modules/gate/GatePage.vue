@@ -2,7 +2,7 @@
 import { computed, onMounted, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useEventListener, useLocalStorage } from '@vueuse/core'
-import { Camera, CameraOff, Volume2, VolumeX } from 'lucide-vue-next'
+import { Camera, CameraOff, Volume2, VolumeX } from '@lucide/vue'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiField from '@/ui/UiField.vue'

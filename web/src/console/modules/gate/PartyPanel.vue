@@ -2,7 +2,7 @@
 // The passengers of a scanned boarding pass: staff choose who boards, and then see the verdict on each.
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { CircleCheck, CircleX } from 'lucide-vue-next'
+import { CircleCheck, CircleX } from '@lucide/vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
 import type { BoardingTicket } from './api'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The last scan's verdict, to be read at arm's length. Its colours are the same in dark mode.
 import { computed } from 'vue'
-import { CircleCheck, CircleHelp, CircleX, ScanLine, WifiOff } from 'lucide-vue-next'
+import { CircleCheck, CircleHelp, CircleX, ScanLine, WifiOff } from '@lucide/vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
 import type { BoardingTicket } from './api'
 import PartyPanel from './PartyPanel.vue'

@@ -1,4 +1,4 @@
-import { ScanLine } from 'lucide-vue-next'
+import { ScanLine } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 import { trackLoadedFiles } from './offlinePage'
 

@@ -1,7 +1,7 @@
 // Verification of ticket barcodes without the server: docs/reference/barcode-format.md. It does not use
 // WebCrypto, which is absent on plain HTTP and has no Ed25519 on older phones.
-import { ed25519 } from '@noble/curves/ed25519'
-import { p256 } from '@noble/curves/nist'
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { p256 } from '@noble/curves/nist.js'
 import type { TicketKey } from './api'
 import { fromBase64url } from './base64url'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { Circle, CircleCheck } from 'lucide-vue-next'
+import { Circle, CircleCheck } from '@lucide/vue'
 import { get } from '@/api/client'
 import { useResource } from '@/console/composables/useResource'
 import AsyncContent from '@/console/ui/AsyncContent.vue'

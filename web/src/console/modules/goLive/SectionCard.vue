@@ -2,7 +2,7 @@
 // A section that folds away, with its state and the reasons why it has no effect.
 import { computed } from 'vue'
 import { useClipboard } from '@vueuse/core'
-import { ChevronDown } from 'lucide-vue-next'
+import { ChevronDown } from '@lucide/vue'
 import StatusTag from '@/console/ui/StatusTag.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'

@@ -1,4 +1,4 @@
-import { Rocket } from 'lucide-vue-next'
+import { Rocket } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { ReceiptText } from 'lucide-vue-next'
+import { ReceiptText } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

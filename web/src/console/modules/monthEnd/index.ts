@@ -1,4 +1,4 @@
-import { CalendarCheck } from 'lucide-vue-next'
+import { CalendarCheck } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

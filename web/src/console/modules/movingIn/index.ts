@@ -1,4 +1,4 @@
-import { Import } from 'lucide-vue-next'
+import { Import } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

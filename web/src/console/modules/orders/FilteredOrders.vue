@@ -2,7 +2,7 @@
 // All orders, with their filters, order and page in the URL.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { X } from 'lucide-vue-next'
+import { X } from '@lucide/vue'
 import type { Query } from '@/api/contract'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useAccessStore } from '@/stores/access'

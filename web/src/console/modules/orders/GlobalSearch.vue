@@ -2,7 +2,7 @@
 // The header's search button, and its shortcuts Ctrl+K and /.
 import { ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { Search } from 'lucide-vue-next'
+import { Search } from '@lucide/vue'
 import SearchDialog from './SearchDialog.vue'
 
 const isOpen = ref(false)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
-import { Trash2 } from 'lucide-vue-next'
+import { Trash2 } from '@lucide/vue'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'

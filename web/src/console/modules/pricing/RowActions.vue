@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The last cell of a row: whether the draft has edited it, and the buttons to edit and delete it.
-import { Copy, Eye, Pencil, Trash2 } from 'lucide-vue-next'
+import { Copy, Eye, Pencil, Trash2 } from '@lucide/vue'
 import EditTag from '../catalog/EditTag.vue'
 import type { EditKind } from '../catalog/types'
 import { useDeletion } from '../catalog/useEntityList'

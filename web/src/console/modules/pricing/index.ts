@@ -1,4 +1,4 @@
-import { Armchair, ChartPie, Columns3, Scale, Tags, Tickets } from 'lucide-vue-next'
+import { Armchair, ChartPie, Columns3, Scale, Tags, Tickets } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 const needs = 'getDraftCollection'

@@ -1,4 +1,4 @@
-import { TicketPercent } from 'lucide-vue-next'
+import { TicketPercent } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

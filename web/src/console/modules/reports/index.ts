@@ -1,4 +1,4 @@
-import { ChartColumn } from 'lucide-vue-next'
+import { ChartColumn } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 import { reportKinds, reportNames } from './reportKinds'
 

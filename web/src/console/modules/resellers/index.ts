@@ -1,4 +1,4 @@
-import { Handshake, ReceiptText } from 'lucide-vue-next'
+import { Handshake, ReceiptText } from '@lucide/vue'
 import { useAccessStore } from '@/stores/access'
 import type { ConsoleModule } from '../../module'
 

@@ -1,4 +1,4 @@
-import { Settings } from 'lucide-vue-next'
+import { Settings } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

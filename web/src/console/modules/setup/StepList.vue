@@ -5,7 +5,7 @@ export type Step = (typeof steps)[number]
 
 <script setup lang="ts">
 import { computed } from 'vue'
-import { Check } from 'lucide-vue-next'
+import { Check } from '@lucide/vue'
 
 const props = defineProps<{ current: Step }>()
 const reached = computed(() => steps.indexOf(props.current))

@@ -1,4 +1,4 @@
-import { FileText, Palette, Search } from 'lucide-vue-next'
+import { FileText, Palette, Search } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

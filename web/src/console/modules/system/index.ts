@@ -1,4 +1,4 @@
-import { Mail, ScrollText, Timer } from 'lucide-vue-next'
+import { Mail, ScrollText, Timer } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { BookText, Gift } from 'lucide-vue-next'
+import { BookText, Gift } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { Hourglass } from 'lucide-vue-next'
+import { Hourglass } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

@@ -1,4 +1,4 @@
-import { Languages } from 'lucide-vue-next'
+import { Languages } from '@lucide/vue'
 import type { ConsoleModule } from '../../module'
 
 export default {

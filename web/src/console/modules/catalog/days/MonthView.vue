@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A month whose days show whether a service runs. A click changes a day, and a Shift-click a range.
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import { ChevronLeft, ChevronRight } from 'lucide-vue-next'
+import { ChevronLeft, ChevronRight } from '@lucide/vue'
 import { locale } from '@/i18n'
 import { addDays, daysBetween, weekdayIndex } from '@/i18n/format'
 import { allWeekdays, runsByPattern, runsOn, weekdayName, withDates, type DaysValues } from './days'

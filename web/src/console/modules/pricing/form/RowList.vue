@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row extends object">
 // A list of sub-forms that can be added to, removed from and, if `ordered`, reordered. None is undefined.
 import { nextTick, toRaw, useTemplateRef } from 'vue'
-import { ArrowDown, ArrowUp, Plus, Trash2 } from 'lucide-vue-next'
+import { ArrowDown, ArrowUp, Plus, Trash2 } from '@lucide/vue'
 import UiButton from '@/ui/UiButton.vue'
 import IconButton from './IconButton.vue'
 

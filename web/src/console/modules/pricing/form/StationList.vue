@@ -2,7 +2,7 @@
 // A list of stations, by code. None is undefined.
 import { ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { X } from 'lucide-vue-next'
+import { X } from '@lucide/vue'
 import StationPicker from '../../catalog/StationPicker.vue'
 import { useStationNames } from '../useStationNames'
 import { useField } from './nestedForm'

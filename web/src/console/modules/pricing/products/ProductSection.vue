@@ -2,7 +2,7 @@
 // The products of one kind, as a table.
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { ArrowUp } from 'lucide-vue-next'
+import { ArrowUp } from '@lucide/vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import DataTable from '@/console/ui/DataTable.vue'
 import PageSection from '@/console/ui/PageSection.vue'

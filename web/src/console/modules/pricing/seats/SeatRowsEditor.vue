@@ -2,7 +2,7 @@
 // A block of seat rows: its settings, and a drawing in which seats and aisles are switched on and off.
 import { computed } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { Minus, Plus } from 'lucide-vue-next'
+import { Minus, Plus } from '@lucide/vue'
 import IconButton from '../form/IconButton.vue'
 import NumberInput from '../form/NumberInput.vue'
 import SelectInput from '../form/SelectInput.vue'
