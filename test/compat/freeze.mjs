@@ -1,25 +1,16 @@
 // Writes the fixture of a release with the program in $CHEPIAO: `bash tools/with-postgres.sh node test/compat/freeze.mjs NAME`.
-import { mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder } from '../drill/server.mjs'
 import { closedMonthFiles } from './lib/accounting.mjs'
 import { deliverFrozenEvents } from './lib/event-endpoints.mjs'
 import { Fixture } from './lib/fixture.mjs'
-import { collectNames, serveWithEvents } from './lib/names.mjs'
 import { Cluster } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 import { countRows } from './lib/sqlite.mjs'
 import { readWatchState } from './lib/watch.mjs'
 import { seed } from './seed/history.mjs'
 import { recordResponses } from './seed/responses.mjs'
-
-function undocumentedRoutes() {
-  const lines = readFileSync(new URL('undocumented-routes.txt', import.meta.url), 'utf8').split('\n')
-  return lines.filter((line) => line && !line.startsWith('#')).flatMap((line) => {
-    const [listener, methods, path] = line.split(' ')
-    return methods.split(',').map((method) => `${listener} ${method} ${path}`)
-  })
-}
 
 // A node leads once before the dump, so that the database also has the rows that only a node writes.
 async function dumpPostgres(fixture) {
@@ -42,15 +33,9 @@ async function record(release, scratch) {
   })
   release.writeJson('events', await deliverFrozenEvents(fixture))
   release.writeList('tables', ['server', 'watch'].flatMap((name) => countRows(fixture.unpack(name), name)))
-  const server = await serveWithEvents(fixture)
+  const server = await fixture.serve()
   release.writeJson('responses', await recordResponses(server, fixture.manifest))
   release.writeJson('closed-month', await closedMonthFiles(server, fixture.manifest))
-
-  const knownRoutes = undocumentedRoutes()
-  const names = await collectNames({ fixture, server, watch: await fixture.watch(server), adminToken: fixture.manifest.tokens.admin, knownRoutes })
-  const absent = knownRoutes.filter((route) => !names.routes.includes(route))
-  if (absent.length > 0) throw new Error(`listed in undocumented-routes.txt but not served: ${absent.join(', ')}`)
-  for (const [name, lines] of Object.entries(names)) release.writeList(name, lines)
   await fixture.close()
 }
 

@@ -9,7 +9,6 @@ import * as archive from './checks/archive.mjs'
 import * as clients from './checks/clients.mjs'
 import * as customers from './checks/customers.mjs'
 import * as events from './checks/events.mjs'
-import * as names from './checks/names.mjs'
 import * as operations from './checks/operations.mjs'
 import * as orders from './checks/orders.mjs'
 import * as postgres from './checks/postgres.mjs'
@@ -24,7 +23,7 @@ import { dumpFile } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const modules = onPostgres ? [postgres] : [clients, accounting, archive, customers, events, operations, orders, products, recovery, reports, stores, testSales, usage, names]
+const modules = onPostgres ? [postgres] : [clients, accounting, archive, customers, events, operations, orders, products, recovery, reports, stores, testSales, usage]
 const scenarios = modules.flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15

@@ -4,6 +4,7 @@ import { files } from '../../tools/reference/repository.mjs'
 import { commandProblems } from './commands.mjs'
 import { runExamples } from './examples.mjs'
 import { brokenLinks, index, missingPathsInFiles, pagesMissingFromIndex, readmeLinksMax, readmeProblems } from './links.mjs'
+import { unknownRoutes } from './routes.mjs'
 import { selfTest } from './self-test.mjs'
 
 let passed = 0
@@ -27,6 +28,7 @@ try {
   await selfTest(tree, check)
   check(`links and anchors in ${pages.length} pages`, inEveryPage(brokenLinks))
   check(`commands and options in ${pages.length} pages`, inEveryPage((page) => commandProblems(tree, page)))
+  check(`operations of the API in ${pages.length} pages`, inEveryPage(unknownRoutes))
   check('pages that files mention by path', missingPathsInFiles())
   check(`${index} lists every page`, pagesMissingFromIndex())
   for (const readme of readmes) {

@@ -3,6 +3,7 @@ import { read } from '../../tools/reference/repository.mjs'
 import { commandProblems } from './commands.mjs'
 import { matchesOutput } from './examples.mjs'
 import { brokenLinks, index, missingPaths, pagesMissingFromIndex, readmeLinksMax, readmeProblems } from './links.mjs'
+import { unknownRoutes } from './routes.mjs'
 import { Shell } from './shell.mjs'
 
 async function failuresOf(script) {
@@ -24,6 +25,7 @@ export async function selfTest(tree, check) {
     "another command's option": inPage('```sh\nsudo -u chepiao chepiao verify \\\n  --listen :80\n```'),
     'an unknown option in an indented block': inPage('Run:\n\n    chepiao serve --mail x'),
     'an unknown option on its own': inPage('Set `--mail`.'),
+    'an unknown operation': unknownRoutes('README.md', '`GET /api/v1/orders/42?x=1` and `PATCH /api/v1/orders`'),
     'a link to a missing file': brokenLinks('README.md', '[a](absent.md)'),
     'a link to a missing heading': brokenLinks('README.md', '[a](docs/quickstart.md#absent)'),
     'a page that the index lacks': pagesMissingFromIndex(read(index).replaceAll('(guide/shop.md)', '')).filter(

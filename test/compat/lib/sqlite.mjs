@@ -1,4 +1,4 @@
-// SQL through the sqlite3 shell, because Node 18 has no driver. Opening a database checkpoints its WAL: use it on copies only.
+// SQL scripts through the sqlite3 shell. Opening a database checkpoints its WAL: use it on copies only.
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
