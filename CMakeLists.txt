@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # The next release. Builds report it as a pre-release, because a commit becomes a release only afterwards.
 project(chepiao VERSION 0.5.0 LANGUAGES C CXX)
 

@@ -1,6 +1,10 @@
 # The chepiao image: docs/operations/containers.md.
 
-FROM docker.io/library/debian:12-slim AS build
+FROM docker.io/library/node:26-bookworm-slim AS node
+
+FROM docker.io/library/python:3.15-slim-bookworm AS build
+COPY --from=node /usr/local /usr/local
+RUN pip install --no-cache-dir 'cmake==4.4.*'
 WORKDIR /src
 # A layer of its own, so that a change to the source does not install them again.
 COPY packages.txt ./

@@ -2,7 +2,7 @@
 # EXCLUDE. Run by chepiao_embed at build time.
 # The bytes come in through .incbin, because compilers take minutes over megabytes of char arrays. Tags
 # are hashes of the content, so the .cc changes, and is compiled again, whenever a file does.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 set(mime_html "text/html; charset=utf-8")
 set(mime_js "text/javascript; charset=utf-8")

@@ -35,7 +35,7 @@ function preprocess(library, header) {
 function configure(lines) {
   const folder = mkdtempSync(join(tmpdir(), 'chepiao-layers-'))
   try {
-    const head = ['cmake_minimum_required(VERSION 3.25)', 'project(graph NONE)', `include("${root}/cmake/library.cmake")`]
+    const head = ['cmake_minimum_required(VERSION 4.4)', 'project(graph NONE)', `include("${root}/cmake/library.cmake")`]
     writeFileSync(join(folder, 'CMakeLists.txt'), [...head, ...lines, ''].join('\n'))
     return spawnSync('cmake', ['-G', 'Ninja', '-S', folder, '-B', join(folder, 'out')], { encoding: 'utf8' })
   } finally {

@@ -1,4 +1,4 @@
-// Tests of what ./dev does before anything runs: the choice of packages, and the progress of a build.
+// Tests of what ./dev does before anything runs: the check of the tools, the choice of packages, and the progress of a build.
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { root } from '../../tools/test/suites.mjs'
@@ -8,7 +8,21 @@ const bash = (script, env) => spawnSync('bash', ['-euc', `source tools/packages.
 const releaseOf = (text, env) => bash('debian_release <(echo "$TEXT")', { TEXT: text, ...env })
 const packagesOf = (release) => bash(`lines_of build ${release}`).stdout.trim().split(/\s*\n\s*/)
 
+// Runs the check with programs that print these versions, or fail.
+const checkTools = (versions) => bash(`source tools/require-tools.sh
+  ${Object.entries(versions).map(([program, text]) => `${program}() { ${text ? `echo '${text}'` : 'return 127'}; }`).join('\n')}
+  require_tools`)
+
 await runCases({
+  'the required versions of the tools pass, and later ones'() {
+    assert.equal(checkTools({ cmake: 'cmake version 4.4.0', node: 'v26.0.0', python3: 'Python 3.15.0' }).status, 0)
+    assert.equal(checkTools({ cmake: 'cmake version 4.10.1', node: 'v100.1.0', python3: 'Python 4.0.0' }).status, 0)
+  },
+  'every tool that is missing or too old is named'() {
+    const { status, stderr } = checkTools({ cmake: 'cmake version 3.25.1', node: undefined, python3: 'Python 3.9.2' })
+    assert.equal(status, 1)
+    assert.match(stderr, /CMake 4.4 .* version 3.25.1.*\n.*Node.js 26 .* no node .*\n.*Python 3.15 .* version 3.9.2/)
+  },
   'Debian 12 and 13 are recognised'() {
     for (const release of [12, 13]) assert.equal(releaseOf(`ID=debian\nVERSION_ID="${release}"`).stdout, `${release}\n`)
   },
@@ -24,9 +38,9 @@ await runCases({
     assert.equal(releaseOf('ID=linuxmint\nVERSION_ID="7"', { CHEPIAO_DEBIAN: '13' }).stdout, '13\n')
   },
   'each release gets the common packages and its own'() {
-    const some = (release) => packagesOf(release).filter((line) => /cmake|libphonenumber-dev/.test(line))
-    assert.deepEqual(some(12), ['cmake', 'unpack: libphonenumber-dev'])
-    assert.deepEqual(some(13), ['cmake', 'libphonenumber-dev'])
+    const some = (release) => packagesOf(release).filter((line) => /ninja|libphonenumber-dev/.test(line))
+    assert.deepEqual(some(12), ['ninja-build', 'unpack: libphonenumber-dev'])
+    assert.deepEqual(some(13), ['ninja-build', 'libphonenumber-dev'])
   },
   'the log of a build has its errors, and its progress at intervals'() {
     const logged = (seconds) => bash(`printf '[3/9] Building a.o\\n  a.cc:1: error\\n' | bash tools/build-progress.sh ${seconds}`).stdout

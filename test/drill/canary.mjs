@@ -13,12 +13,8 @@ const username = (n) => `singer-${n}`
 const account = (n) => ({ username: username(n), password: `${marks.passwords}-${n}`, email: `${marks.addresses}${n}.example.org` })
 const person = (n) => ({ name: `${marks.names} ${n}`, document_type: 'passport', document_number: `${marks.documents}${1_000_000 + n}`, type: 'adult' })
 
-// By hand: with `recursive`, Node 18 takes the server's socket for a folder.
 const files = (folder) =>
-  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name)
-    return entry.isDirectory() ? files(path) : entry.isFile() ? [path] : []
-  })
+  readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
 
 function must(what, answer, status = 200) {
   if (answer.status !== status) throw new Error(`${what}: ${answer.status} ${answer.text}`)

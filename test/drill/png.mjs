@@ -1,12 +1,12 @@
 // PNG files for tests, written with Node's zlib.
-import { deflateSync, gzipSync } from 'node:zlib'
+import { crc32, deflateSync } from 'node:zlib'
 
 function chunk(type, data) {
   const body = Buffer.concat([Buffer.from(type), data])
   const size = Buffer.alloc(4)
   size.writeUInt32BE(data.length)
-  // Node 18 has no zlib.crc32, but a gzip trailer holds the same checksum.
-  const checksum = gzipSync(body, { level: 0 }).subarray(-8, -4).reverse()
+  const checksum = Buffer.alloc(4)
+  checksum.writeUInt32BE(crc32(body))
   return Buffer.concat([size, body, checksum])
 }
 

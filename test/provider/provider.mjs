@@ -52,8 +52,7 @@ async function signIn(url, user) {
   for (let step = 0; step < 20; ++step) {
     const headers = { ...next.init.headers, cookie: [...cookies].map(([name, value]) => `${name}=${value}`).join('; ') }
     const answer = await fetch(next.url, { ...next.init, headers, redirect: 'manual' })
-    // Debian's Node has no getSetCookie. The comma of a date is followed by no name.
-    for (const cookie of answer.headers.get('set-cookie')?.split(/, (?=[\w.-]+=)/) ?? []) {
+    for (const cookie of answer.headers.getSetCookie()) {
       const [, name, value] = /^([^=]+)=([^;]*)/.exec(cookie)
       if (value) cookies.set(name, value)
       else cookies.delete(name)

@@ -46,7 +46,7 @@ export function readContract(folder) {
     try {
       return parse(readFileSync(join(folder, file), 'utf8'), { merge: true, maxAliasCount: -1 })
     } catch (error) {
-      throw new Error(`${file}: ${error.message}`)
+      throw new Error(`${file}: ${error.message}`, { cause: error })
     }
   }
   const defined = new Set()

@@ -1,10 +1,11 @@
 // ESLint's recommended rules for the web application and the Node scripts.
 import js from '@eslint/js'
+import { defineConfig } from 'eslint/config'
 import vue from 'eslint-plugin-vue'
 import globals from 'globals'
 import typescript from 'typescript-eslint'
 
-export default typescript.config(
+export default defineConfig(
   js.configs.recommended,
   { files: ['**/*.{ts,vue}'], extends: [typescript.configs.recommended] },
   {

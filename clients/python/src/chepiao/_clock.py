@@ -1,7 +1,5 @@
 """The system's clocks, behind a class that tests replace."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

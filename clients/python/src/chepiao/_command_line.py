@@ -1,7 +1,5 @@
 """The standard command line of a terminal program."""
 
-from __future__ import annotations
-
 import argparse
 import logging
 import os

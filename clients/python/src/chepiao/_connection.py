@@ -1,7 +1,5 @@
 """Signed HTTP calls to the server, with retries."""
 
-from __future__ import annotations
-
 import datetime
 import http.client
 import ipaddress

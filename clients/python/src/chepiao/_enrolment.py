@@ -1,7 +1,5 @@
 """A terminal's credentials: from a one-time code, or saved by an earlier start."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The lease on the task in progress."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Iterator

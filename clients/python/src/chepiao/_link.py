@@ -1,7 +1,5 @@
 """A terminal's calls to the server, repeated through outages."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from typing import Any

@@ -1,7 +1,5 @@
 """Translation of what an operation returned or raised into the fields of a report."""
 
-from __future__ import annotations
-
 import json
 import logging
 import traceback

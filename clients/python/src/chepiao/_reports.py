@@ -1,7 +1,5 @@
 """Delivery of reports, which are on disk until the server has them."""
 
-from __future__ import annotations
-
 import hashlib
 import logging
 from typing import Any

@@ -1,18 +1,15 @@
 """Screenshots, which staff request from the terminal's page."""
 
-from __future__ import annotations
-
 import base64
 import logging
 from collections.abc import Callable
-from typing import Union
 
 from ._connection import Connection, encode
 from .errors import ChepiaoError
 
 log = logging.getLogger("chepiao")
 
-Screenshot = Callable[[], Union[bytes, str]]
+Screenshot = Callable[[], bytes | str]
 
 _TEXT_BYTES_MAX = 16 << 10
 

@@ -1,7 +1,5 @@
 """A terminal's state folder: its credentials and its unsent report."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys

@@ -1,7 +1,5 @@
 """Verification of callbacks by their Standard Webhooks headers."""
 
-from __future__ import annotations
-
 import base64
 import hmac
 import json

@@ -1,22 +1,17 @@
 """The signing client, which submits tasks and waits for their results."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, TypedDict
+from typing import Any, TypedDict, Unpack
 
 from ._clock import Clock
 from ._connection import Connection, amount_text, encode, new_request_id, pauses
 from .errors import InvalidRequest, NoResponse, TaskFailed, TaskInReview, WaitTimeout
 from .status import TaskStatus
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 
 class TaskOptions(TypedDict, total=False):

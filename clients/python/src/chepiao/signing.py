@@ -1,7 +1,5 @@
 """Request signatures, for programs that send their own HTTP requests."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

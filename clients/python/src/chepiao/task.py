@@ -1,10 +1,8 @@
 """A task as a terminal's functions receive it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import Any
 
 from ._connection import encode
@@ -32,7 +30,7 @@ class Task:
 
     def log(self, command: str, screen: str = "") -> None:
         """Adds a command and its response to the log on the task's page. The oldest entries make room."""
-        at = datetime.now(timezone.utc).isoformat(timespec="seconds")
+        at = datetime.now(UTC).isoformat(timespec="seconds")
         self.commands.append({"command": str(command)[:4096], "screen": str(screen)[:8192], "at": at})
         while len(encode(self.commands)) > _LOG_BYTES_MAX:
             del self.commands[0]

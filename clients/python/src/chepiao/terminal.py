@@ -1,7 +1,5 @@
 """The terminal loop, which fetches tasks, calls the user's functions and reports their results."""
 
-from __future__ import annotations
-
 import logging
 import os
 import platform

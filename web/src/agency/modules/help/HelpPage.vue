@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { ExternalLink } from 'lucide-vue-next'
+import { ExternalLink } from '@lucide/vue'
 import { serverNow } from '@/api/clock'
 import { useResource } from '@/console/composables/useResource'
 import { useUrlState } from '@/console/composables/useUrlState'

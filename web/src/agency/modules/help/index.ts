@@ -1,4 +1,4 @@
-import { CircleQuestionMark } from 'lucide-vue-next'
+import { CircleQuestionMark } from '@lucide/vue'
 import type { ConsoleModule } from '@/console/module'
 
 export default {

@@ -141,7 +141,7 @@ export default {
     {
       title: 'A terminal in 30 lines',
       paragraphs: [
-        'Add a terminal to get a one-time code. Copy the folder `clients/python` (on the server, `/usr/share/chepiao/python`) to the terminal’s PC, which needs Python 3.9 or later. Save this program as `terminal.py` and start it. Later starts need no flags.',
+        'Add a terminal to get a one-time code. Copy the folder `clients/python` (on the server, `/usr/share/chepiao/python`) to the terminal’s PC, which needs Python 3.15 or later. Save this program as `terminal.py` and start it. Later starts need no flags.',
         'The sample makes up its bookings. Replace its functions with calls to your reservation system before real users get it.',
       ],
       samples: ['terminal', 'runTerminal'],

@@ -141,7 +141,7 @@ export default {
     {
       title: '30 行写一个终端',
       paragraphs: [
-        '添加终端，取得一次性注册码。把 `clients/python` 目录（服务器上为 `/usr/share/chepiao/python`）复制到装有 Python 3.9 或更高版本的终端电脑，把下面的程序保存为 `terminal.py` 并启动。以后启动不必再带参数。',
+        '添加终端，取得一次性注册码。把 `clients/python` 目录（服务器上为 `/usr/share/chepiao/python`）复制到装有 Python 3.15 或更高版本的终端电脑，把下面的程序保存为 `terminal.py` 并启动。以后启动不必再带参数。',
         '示例中的 PNR 是虚构的。正式使用前，请把各个函数改为调用您的订座系统。',
       ],
       samples: ['terminal', 'runTerminal'],
