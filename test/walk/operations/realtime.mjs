@@ -79,8 +79,8 @@ export const realtime = {
       const dropped = tally.report?.run
       tally.addedByFeed.add(text)
       await send(world, [])
-      const { journeys } = await world.call(null, 'GET', `journeys?from=ALD&to=BIR&date=${dateOf(run.day)}`)
-      const [{ departure_id: id }] = journeys.map(({ legs }) => legs[0]).filter(({ service }) => service === run.service)
+      const { departures } = await world.call('dispatcher', 'GET', `admin/departures?date=${dateOf(run.day)}`)
+      const { departure_id: id } = departures.find(({ service }) => service === run.service)
       await world.call('boss', 'PUT', `admin/departures/${id}/drivers`, { this_day: driversOf(run.service) })
       await readRuns(world, [dropped])
       return adopt(world, withShift(tally, text, 0), true)

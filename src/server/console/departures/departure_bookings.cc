@@ -1,5 +1,6 @@
 #include "server/console/departures/departure_bookings.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <utility>
@@ -84,11 +85,16 @@ result<std::vector<departure_booking>> bookings_of_departure(booking_sources con
       return disrupted_tickets(db, order.order);
     };
     auto const disrupted = order.refunded.any() ? from.index.read(read_disrupted) : ticket_mask{};
+    // A ticket without a place keeps the old id when an import gives its departure a new one.
+    auto const has_old_id = std::ranges::count(order.tickets, id, &held_ticket::departure) == 0;
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       auto const& ticket = order.tickets[i];
       auto const& route = order.routes.at(i);
       auto const is_stranded = route.status.cancelled && disrupted.has(i);
-      if (ticket.departure != id || (order.refunded.has(i) && !is_stranded)) continue;
+      auto const is_on_it =
+          has_old_id ? ticket.place == ticket_place::none && ticket.departure.day == id.day
+                     : ticket.departure == id;
+      if (!is_on_it || (order.refunded.has(i) && !is_stranded)) continue;
       bookings
           .try_emplace(order.booking,
                        departure_booking{order.booking, order.account, route.current()})
