@@ -1,13 +1,8 @@
 // The application's own messages, so that a story finds controls by their text in any language.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { transformWithEsbuild } from 'vite'
 
 const source = new URL('../../src/', import.meta.url)
-
-async function load(path) {
-  const { code } = await transformWithEsbuild(readFileSync(new URL(path, source), 'utf8'), path, { tsconfigRaw: '{}', sourcemap: false })
-  return import(`data:text/javascript,${encodeURIComponent(code)}`)
-}
+const load = (path) => import(new URL(path, source))
 
 async function messagesOf(application, language) {
   const messages = { ui: (await load(`${application}/i18n/${language}.ts`)).default }
