@@ -17,7 +17,6 @@ export const useSettingsStore = defineStore('settings', () => {
   })
 
   const passengersMax = computed(() => settings.value?.passengers_max ?? 1)
-  const lacksOnlinePayment = computed(() => !settings.value?.test_mode && !!settings.value?.payment_methods?.every((each) => each === 'balance'))
   const clampDate = (date: string | undefined) => {
     const { today = '', first_date = '', last_date = '' } = settings.value ?? {}
     if (!date) return today > first_date ? today : first_date
@@ -25,5 +24,5 @@ export const useSettingsStore = defineStore('settings', () => {
     return date > last_date ? last_date : date
   }
 
-  return { settings, load, problem, passengersMax, lacksOnlinePayment, clampDate }
+  return { settings, load, problem, passengersMax, clampDate }
 })

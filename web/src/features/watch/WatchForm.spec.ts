@@ -32,13 +32,9 @@ it('names the criterion that no train meets', async () => {
   expect(form.text()).toContain('No matching train leaves between these times')
 })
 
-it.each([[['balance'], true], [['alipay', 'balance'], false]] as const)('only tells by default, and warns otherwise, if %j leaves only the counter', async (methods, isSaid) => {
+it.each([[['balance'], true], [['alipay', 'balance'], false]] as const)('says beforehand whether %j leaves only the counter', (methods, isSaid) => {
   useSettingsStore().settings!.payment_methods = [...methods]
   const form = mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })
-  const draft = useWatchDraftStore().form
-  expect(draft.onlyTell).toBe(isSaid)
-  draft.onlyTell = false
-  await flushPromises()
   expect(/online payment/i.test(form.text())).toBe(isSaid)
 })
 

@@ -3,7 +3,6 @@ import type { ClassOffer, Leg, NewPassenger } from '@/api/types'
 import { asPlace } from '@/features/station/wholeCity'
 import { dayOf } from '@/i18n/format'
 import { blankPassenger, type SearchedParty } from '@/stores/draft'
-import { useSettingsStore } from '@/stores/settings'
 import { clearTabState, tabRef } from '@/stores/tabState'
 import { noMoreWishes, type WishedWay } from './watchWish'
 
@@ -18,8 +17,7 @@ export const useWatchDraftStore = defineStore('watchDraft', () => {
     leavesFrom: '00:00',
     leavesUntil: '23:59',
     services: '',
-    // Few owners could reach a ticket office before a hold ends.
-    onlyTell: useSettingsStore().lacksOnlinePayment,
+    onlyTell: false,
     relay: false,
     longer: false,
     changes: false,
