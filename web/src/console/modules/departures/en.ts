@@ -205,8 +205,8 @@ export default {
   },
   calls: {
     title: 'Passengers to call',
-    description: 'Their departure has changed, and no email or text has reached them. Open a booking to see what to tell them.',
-    empty: 'Nobody needs a call',
+    description: 'Their departure has changed, and no email or text has reached them. Open a booking to see what to tell them. Buyers who left no address or number are only on their departure’s page.',
+    empty: 'There is nobody to call',
     open: 'Open the departure',
     mark: 'Mark as told',
     marked: '{reference} is marked as told',
