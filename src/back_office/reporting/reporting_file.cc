@@ -48,7 +48,7 @@ sql::connection open_reporting_file(
   for (auto const& each : folds) {
     schema += each.schema + '\n';
   }
-  auto reason = std::string{"its tables are those of another release"};
+  auto reason = std::string{"it was made by another release, or with other settings"};
   try {
     auto db = open_with_tables(file, schema);
     if (db.query_text("SELECT schema FROM progress") == schema) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "back_office/departure_board/board.h"
+#include "back_office/departure_board/former_ids.h"
 #include "back_office/order_index/departure_orders.h"
 #include "back_office/order_index/order_lookup.h"
 #include "back_office/order_index/timeline.h"
@@ -79,21 +80,19 @@ result<std::vector<departure_booking>> bookings_of_departure(booking_sources con
   auto const orders = TRY(ticketed_orders_of(from, id));
   // During a cancellation, the orders may show a refund whose cause the index does not have yet.
   if (!from.index.catch_up()) return refuse(from.index.reason_for_lag());
+  // A ticket without a place keeps the old id when an import gives its departure a new one.
+  auto const ids = from.index.read([&](sql::connection& db) { return ids_of_departure(db, id); });
   auto bookings = std::map<order_id, departure_booking>{};
   for (auto const& order : orders) {
     auto const read_disrupted = [&](sql::connection& db) {
       return disrupted_tickets(db, order.order);
     };
     auto const disrupted = order.refunded.any() ? from.index.read(read_disrupted) : ticket_mask{};
-    // A ticket without a place keeps the old id when an import gives its departure a new one.
-    auto const has_old_id = std::ranges::count(order.tickets, id, &held_ticket::departure) == 0;
     for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
       auto const& ticket = order.tickets[i];
       auto const& route = order.routes.at(i);
       auto const is_stranded = route.status.cancelled && disrupted.has(i);
-      auto const is_on_it =
-          has_old_id ? ticket.place == ticket_place::none && ticket.departure.day == id.day
-                     : ticket.departure == id;
+      auto const is_on_it = std::ranges::find(ids, ticket.departure) != ids.end();
       if (!is_on_it || (order.refunded.has(i) && !is_stranded)) continue;
       bookings
           .try_emplace(order.booking,
