@@ -12,7 +12,7 @@ const emit = defineEmits<{ close: [] }>()
 
 const router = useRouter()
 const { text, groups, isSearching, isIncomplete, problem, searchNow } = useGlobalSearch()
-const listbox = useTemplateRef<{ highlightFirstItem: () => void }>('listbox')
+const listbox = useTemplateRef<{ highlightFirstItem: () => void; highlightedElement: HTMLElement | null }>('listbox')
 
 watch(groups, () => listbox.value?.highlightFirstItem(), { flush: 'post' })
 
@@ -27,7 +27,11 @@ async function open({ to, isMore }: SearchHit) {
 
 // A scanner presses Enter before there are results. A single result is then opened.
 async function searchOnEnter(event: KeyboardEvent) {
-  if (event.isComposing || !isSearching.value || groups.value.length) return
+  if (event.isComposing) return
+  const first = groups.value[0]?.hits[0]
+  // The list highlights it a moment after it appears.
+  if (first && !listbox.value?.highlightedElement?.isConnected) return open(first)
+  if (first || !isSearching.value) return
   event.stopPropagation()
   await searchNow()
   const [only, ...others] = groups.value.flatMap(({ hits }) => hits)
