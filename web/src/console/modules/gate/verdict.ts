@@ -107,8 +107,11 @@ export function judgeParty(claims: PartyClaims, gate: GateState): Verdict {
 }
 
 function judgePartyMember(claims: PartyClaims, gate: GateState): TicketVerdict {
-  const ticket = listedParty(claims, gate).find(({ ticket_id }) => ticket_id === claims.ticketId)
-  return ticket ? (refusalOf(ticket, gate) ?? { kind: 'admit', ticket, offline: true }) : notListed('party_not_listed', gate)
+  const party = listedParty(claims, gate)
+  const ticket = party.find(({ ticket_id }) => ticket_id === claims.ticketId)
+  if (ticket) return refusalOf(ticket, gate) ?? { kind: 'admit', ticket, offline: true }
+  // The list was renewed after staff saw the party.
+  return party.length > 0 ? refusal('already_refunded') : notListed('party_not_listed', gate)
 }
 
 // Judges a ticket, a pass or a member of a party by the downloaded lists.
