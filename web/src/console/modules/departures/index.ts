@@ -9,6 +9,6 @@ export default {
   ],
   nav: [
     { group: 'operations', path: '/departures', icon: CalendarClock, order: 10 },
-    { group: 'operations', path: '/passenger-calls', icon: PhoneOutgoing, order: 15 },
+    { group: 'operations', path: '/passenger-calls', icon: PhoneOutgoing, order: 15, more: true },
   ],
 } satisfies ConsoleModule
