@@ -70,12 +70,13 @@ export default async function ({ server, t, step, open }) {
     await inspect('updates')
   })
 
-  await step('pays with two keys, and the order page stays live over a restart', async () => {
+  await step('pays by keyboard, and the order page stays live over a restart', async () => {
     const order = await hold(api, [await legOn('G9', 11)])
     await page.getByRole('link', { name: t('trip.tabs.upcoming'), exact: true }).click()
     await card(order).click()
     await visible(page.locator('h1:focus'))
     await inspect('payment')
+    await page.keyboard.press('Tab') // the notice that this shop sends no email
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     await visible(page.locator(':focus').getByText(t('order.confirmed.TICKETED')))
