@@ -147,6 +147,14 @@ bool delay_review::is_paid_unasked(late_journey const& journey) const {
   });
 }
 
+// The order's channel outlasts its PNR, which is deleted before the time for claims ends.
+bool delay_review::is_sold_by_agency(order_id booking) const {
+  auto const order = claims_.with.reporting.read(
+      [&](sql::connection& db) { return find_indexed_order(db, booking); });
+  return (order && order->channel == sales_channel::agency) ||
+         (mail_.is_sold_by_agency && mail_.is_sold_by_agency(booking));
+}
+
 // False if it has to be tried again.
 bool delay_review::notify_agency(assessed_booking const& booking, minor_units earned) const {
   return !mail_.notify_agency || booking.due() == minor_units{} ||
@@ -168,8 +176,7 @@ bool delay_review::settle(std::vector<assessed_booking> bookings) {
         journey.terms.is_automatic = true;
       }
       // An agent has no way to claim, and the money can only go to whoever paid.
-      if (mail_.is_sold_by_agency && mail_.is_sold_by_agency(booking.id()))
-        journey.terms.is_automatic = true;
+      if (is_sold_by_agency(booking.id())) journey.terms.is_automatic = true;
       (is_paid_unasked(journey) ? to_pay : booking).late.push_back(std::move(journey));
     }
   }

@@ -51,6 +51,7 @@ class delay_review {
   // When it has to be looked at again, if nothing changes.
   instant review(departure_id, std::stop_token const&);
   bool is_paid_unasked(late_journey const&) const;
+  bool is_sold_by_agency(order_id booking) const;
   bool notify_agency(assessed_booking const&, minor_units earned) const;
   bool settle(std::vector<assessed_booking>);
 
