@@ -404,7 +404,7 @@ const nobodyStranded = {
       const end = swappedAt ?? cut?.to
       if (old.status !== 'TICKETED' || runOf(old) !== runOf(disrupted) || !end || (cut && isBefore(old, old.from, cut.from))) return undefined
       const own = booking.live.filter((ticket) => ticket.id === old.id || (ticket.who === old.who && ticket.replaces.includes(old.id)))
-      const isAboard = isBefore(old, old.from, end) && (old.checkedIn || tally.hasLeft(old))
+      const isAboard = isBefore(old, old.from, end) && !old.isUnseated && (old.checkedIn || tally.hasLeft(old))
       const stays = own.some((ticket) => runOf(ticket) === runOf(old) && ticket.from === old.from && ticket.checkedIn === old.checkedIn)
       return isAboard && !(stays && own.some(({ to }) => to === old.to)) && `${old.who} on ${rideText(old)} has ${own.map(rideText)}`
     }),

@@ -66,9 +66,11 @@ export function settle({ tally, touched, bookings }, event) {
   const isChange = request.kind === 'change'
   const isOnEndedPass = ({ pass }) => [...bookings.values()].some(({ reference, cardPrice }) => reference === pass && cardPrice === 0)
   const hasRight = given.some(isFree) || before.view.journeys.some(({ remedies }) => remedies)
+  const replacesPart = isChange && isBounded(tally, request.rides, booked.slice(first, last + 1))
+  const replacesJourney = isChange && isBounded(tally, [...booked.slice(0, first), ...request.rides, ...booked.slice(last + 1)], booked)
   return {
-    had, journey, fees, priceBefore, priceAfter, hasRight,
-    addedPassLegs: hasRight ? addedPassLegs(given, received) : [],
+    had, journey, fees, priceBefore, priceAfter, hasRight, replacesPart, replacesJourney,
+    addedPassLegs: hasRight && (!isChange || replacesPart || replacesJourney) ? addedPassLegs(given, received) : [],
     price: priceAfter - priceBefore + fees,
     /** What was paid towards the tickets beyond their price; negative if a discount was left to them. */
     surplus: before.net - booking.fees - priceBefore,
@@ -84,8 +86,6 @@ export function settle({ tally, touched, bookings }, event) {
     anew: directPrice(received),
     unearnedDiscounts: priceAfter - lowestPrice(booking.live, booking.promo),
     isFree: given.every(isFree),
-    replacesPart: isChange && isBounded(tally, request.rides, booked.slice(first, last + 1)),
-    replacesJourney: isChange && isBounded(tally, [...booked.slice(0, first), ...request.rides, ...booked.slice(last + 1)], booked),
   }
 }
 

@@ -9,8 +9,12 @@ import { attempt } from '../world.mjs'
 const paidBookings = (world) => [...world.bookings.values()].filter((booking) => !booking.unpaidOrder && !booking.isWaiting)
 
 /** The money that the company still has for a booking, now that the provider has taken some back. */
-const stillPaid = ({ stage }, booking) => booking.net - booking.kept('stripe') - (booking.voucher?.isReversed ? booking.kept('voucher') : 0)
-  + sum(stage.provider.record.filter(({ id }) => booking.payments.includes(id)), ({ brought, returned }) => brought - returned)
+function stillPaid({ stage }, booking) {
+  const takenBack = booking.kept('stripe') - sum(stage.provider.record.filter(({ id }) => booking.payments.includes(id)), ({ brought, returned }) => brought - returned)
+  // A refund as credit is blocked by what was taken back, and the walk never spends one.
+  const blocked = booking.voucher ? 0 : Math.max(0, Math.min(-booking.kept('voucher'), takenBack))
+  return booking.net - takenBack + blocked - (booking.voucher?.isReversed ? booking.kept('voucher') : 0)
+}
 
 export const corrections = {
   void: {
