@@ -25,6 +25,16 @@ void record_new_id(sql::connection& reporting, departure_id former, departure_id
            present.day.days, present.service, former.day.days, former.service);
 }
 
+// A night service may come to belong to a neighbouring day.
+departure_id present_id_of(sql::connection& reporting, departure_id former) {
+  auto out = former;
+  auto row = reporting.prepare(
+      "SELECT day, service FROM former_departure_ids"
+      " WHERE day BETWEEN ?1 - 7 AND ?1 + 7 AND former_day = ?1 AND former_service = ?2");
+  if (fill(row, former.day.days, former.service).step()) read_row(row, out.day.days, out.service);
+  return out;
+}
+
 std::vector<departure_id> ids_of_departure(sql::connection& reporting, departure_id present) {
   auto out = std::vector{present};
   auto row = reporting.prepare(

@@ -15,6 +15,9 @@ std::string_view former_ids_table();
 
 void record_new_id(sql::connection& reporting, departure_id former, departure_id present);
 
+// Itself if it has got no other.
+departure_id present_id_of(sql::connection& reporting, departure_id former);
+
 // The present id first.
 std::vector<departure_id> ids_of_departure(sql::connection& reporting, departure_id present);
 

@@ -10,11 +10,12 @@
 namespace chepiao {
 namespace {
 
+// By the ids in the routes, like the calls. An import may have given the tickets others.
 bool has_ticket_on(booking_view const& booking, departure_id departure) {
   return std::ranges::any_of(booking.orders, [&](order_view const& order) {
-    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
       if (order.status == order_status::ticketed && !order.refunded.has(i) &&
-          order.tickets[i].departure == departure) {
+          order.routes[i].current().departure == departure) {
         return true;
       }
     }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "back_office/departure_board/board.h"
+#include "back_office/departure_board/former_ids.h"
 #include "back_office/reporting/reporting_store.h"
 #include "contract/staff_orders.h"
 #include "identity/accounts/identity.h"
@@ -54,14 +55,19 @@ result<contract::PassengerCalls> list_passenger_calls(request_context const& c,
   for (auto const& call : calls) {
     if (!places.contains(call.departure)) {
       auto departure = c.reporting.read([&](sql::connection& db) {
-        return find_board_departure(db, c.schedule, call.departure);
+        return find_board_departure(db, c.schedule, call.departure).or_else([&] {
+          return find_board_departure(db, c.schedule, present_id_of(db, call.departure));
+        });
       });
       if (!departure) continue;
-      places[call.departure] = out.departures.size();
-      out.departures.push_back(
-          {.departure = board_departure_json(c.schedule, {*std::move(departure), stop_index{}},
-                                             c.time.now()),
-           .calls = {}});
+      auto const [place, is_new] = places.try_emplace(departure->id, out.departures.size());
+      places[call.departure] = place->second;
+      if (is_new) {
+        out.departures.push_back(
+            {.departure = board_departure_json(c.schedule, {*std::move(departure), stop_index{}},
+                                               c.time.now()),
+             .calls = {}});
+      }
     }
     out.departures[places.at(call.departure)].calls.push_back(passenger_call_json(c, call));
   }
