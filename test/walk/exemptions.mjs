@@ -2,7 +2,7 @@
 //
 // `margin(event, world)` is the amount by which the named checks may be missed, or `true` for any. Margins add up.
 import { hour, promoCodes } from './company.mjs'
-import { extrasPrice, extrasPriceOf, sum } from './prices.mjs'
+import { extrasPrice, extrasPriceOf, gainOfStaying, sum } from './prices.mjs'
 import { isHeld } from './tally.mjs'
 
 const sale = 'every channel sells what was asked, at the same price'
@@ -41,8 +41,8 @@ export const exemptions = [
   {
     rule: 'Tickets that stay never get cheaper: a step returns at most the price of its own tickets, and what was reclaimed.',
     checks: [ceiling],
-    margin: ({ given, received, settlement }) => settlement.priceBefore - settlement.priceAfter - settlement.reclaimed
-      - sum(given, (ticket) => ticket.price) + sum(received, (ticket) => extrasPrice(ticket.extras)),
+    margin: ({ booking, given, received, settlement }) => Math.max(gainOfStaying(settlement.had, booking.live), settlement.priceBefore - settlement.priceAfter
+      - sum(given, (ticket) => ticket.price) + sum(received, (ticket) => extrasPrice(ticket.extras))) - settlement.reclaimed,
   },
   {
     rule: 'What tickets have paid beyond their price, because they did not get cheaper, may come back when they are refunded or changed.',

@@ -24,7 +24,8 @@ export class PartyJob {
   }
 
   ordersFor = (who) => [...this.bookings.values()].filter((booking) => booking.request.party.some((person) => person.who === who)).length
-  otherTickets = (who) => this.companion?.tickets.filter((ticket) => ticket.who === who && isHeld(ticket)) ?? []
+  /** An infant who is added to that booking may have the letter of one of the job's adults. */
+  otherTickets = (who) => this.companion?.tickets.filter((ticket) => ticket.who === who && ticket.type === 'adult' && isHeld(ticket)) ?? []
 
   get left() {
     return this.people.filter((who) => this.ordersFor(who) === 0 && this.otherTickets(who).length === 0)

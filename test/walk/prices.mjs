@@ -57,6 +57,12 @@ function discountPercent(ticket, all) {
 
 const discountedFares = (tickets) => tickets.map((ticket) => fareShare(listPrice(ticket), 100 - discountPercent(ticket, tickets)))
 
+/** The discounts that the tickets which are in both lists earn only `after`. */
+export const gainOfStaying = (before, after) => sum(after, (ticket) => {
+  const old = before.find(({ id }) => id === ticket.id)
+  return old ? Math.max(0, share(listPrice(ticket), discountPercent(ticket, after) - discountPercent(old, before))) : 0
+})
+
 export const reachesMinimum = (tickets, promo) => sum(discountedFares(tickets)) >= (promoCodes[promo].minimum_total ?? 0)
 
 function total(tickets, farePrices, { percent_off: percent = 0, amount_off: amount = 0 } = {}) {

@@ -7,7 +7,7 @@ const someRide = (test) => ({ tally }, request) => request.rides.some((ride) => 
 const someGiven = (test) => ({ tally }, { given = [] }) => given.some((ticket) => test(tally, ticket))
 const hasPass = (_, { party }) => party.some((person) => person.hasPass || person.pass)
 // Each adult has one lap, so an infant whose tickets are changed without an adult's needs a seat.
-function withoutLaps(party) {
+export function withoutLaps(party) {
   let laps = party.filter((person) => !person.lap && person.type !== 'child').length
   return party.map((person) => ({ ...person, lap: person.lap && laps-- > 0 }))
 }

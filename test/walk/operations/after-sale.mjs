@@ -3,6 +3,7 @@ import { channels } from '../channels.mjs'
 import { stations } from '../company.mjs'
 import { canBeTyped, quoteAtHost } from '../host.mjs'
 import { parseRide, rideText, runOf } from '../notation.mjs'
+import { withoutLaps } from '../refusals.mjs'
 import { giveAway, returnedTo, someStaff } from '../staff.mjs'
 import { attempt, rideOf } from '../world.mjs'
 import { someFare, someJourney, someRoute, someTickets, wheelchairJourney, withFare } from './choices.mjs'
@@ -132,7 +133,7 @@ export const afterSale = {
     run(world, step, booking) {
       // An infant goes along only with an adult.
       const given = liveTickets(booking, step).filter((ticket, _, all) => !ticket.lap || all.some(({ type }) => type !== 'child'))
-      const seated = given.filter((ticket) => !ticket.lap).length
+      const seated = withoutLaps(given).filter((ticket) => !ticket.lap).length
       if (seated === 0 || world.tally.freeSeats(given[0]).length < seated) return undefined
       return change(world, step, booking, given, [{ ...parseRide(rideText(given[0])), seats: world.tally.freeSeats(given[0]).slice(-seated) }])
     },
