@@ -10,7 +10,7 @@ beforeEach(() => void setActivePinia(createPinia()))
 it.each([
   [{}, 'Watching', 'Stop watching'],
   [{ status: 'ORDERED', order_id: 'abc', order_status: 'RESERVED' }, 'Awaiting payment', 'Pay now'],
-  [{ status: 'ORDERED', order_id: 'abc', order_status: 'EXPIRED' }, 'Not paid in time', 'View booking'],
+  [{ status: 'ORDERED', order_id: 'abc', order_status: 'EXPIRED' }, 'Expired unpaid', 'View booking'],
   [{ waitlist_order_id: 'abc', waitlist_order_status: 'INIT' }, 'Deposit due', 'Pay now'],
   [{ status: 'STOPPED', waitlist_order_id: 'abc', waitlist_order_status: 'TICKETED' }, 'Confirmed', 'View tickets'],
 ] as const)('shows a job by where its order stands: %o', async (changes, status, action) => {
@@ -23,7 +23,7 @@ it.each([
   expect(view.find('article [role=status]').text()).toBe(status)
   expect(view.find('article a, article button').text()).toBe(action)
   expect(/Pay ¥553 by .*ABCD2345/.test(view.text())).toBe(action === 'Pay now')
-  expect(view.text().includes('will not book again')).toBe(status === 'Not paid in time')
+  expect(view.text().includes('will not book again')).toBe(status === 'Expired unpaid')
 })
 
 it('names who is left after a partial order, and the trains that are late or cancelled', async () => {

@@ -55,7 +55,7 @@ it.each<[Order['status'], Partial<Order>, string]>([
   ['TICKETED', { status: 'CANCELLED' }, 'Your unpaid change was cancelled. You keep your original tickets.'],
   ['TICKETED', { status: 'CANCELLED', legs: cancelledTrain }, 'Your unpaid change was cancelled. The train you chose isn’t running. You keep your original tickets.'],
   ['REFUNDED', { status: 'CANCELLED' }, 'Your unpaid change was cancelled.'],
-  ['REFUNDED', { status: 'EXPIRED' }, 'Your change wasn’t paid in time, so it was cancelled.'],
+  ['REFUNDED', { status: 'EXPIRED' }, 'Your change has expired unpaid, so it was cancelled.'],
 ])('says what became of an unpaid change of %s tickets (%#)', (old, change, text) => {
   expect(page({ orders: [oldOrder(old), sampleOrder({ ...change, replaces })] }).get('[role=status]').text()).toBe(text)
 })
