@@ -122,6 +122,12 @@ operations:
         description: Orders that have or had a ticket for this departure, or waited for one.
         schema: {type: string, x-empty: absent}
       - &customer {name: customer, in: query, required: false, description: A `customer_id`., schema: {type: string, x-empty: absent}}
+      - &made
+        name: made
+        in: query
+        required: false
+        description: "`wrong_clock`: only the orders that were made while the server's clock was last ahead."
+        schema: {type: string, enum: [wrong_clock], x-empty: absent}
       - name: cursor
         in: query
         required: false
@@ -168,6 +174,7 @@ operations:
       - *channel
       - *departure
       - *customer
+      - *made
       - *sort
       - *from
       - *until

@@ -58,13 +58,19 @@ async function monthAhead(check, shop) {
   const [{ ticket_id: ticket }] = (await shop.buy(await signIn(shop, 'owner'))).tickets
   await restart(shop, 30 * oneDay)
   const ahead = (await hold(shop)).body
+  const sold = (await hold(shop)).body
+  await (await signIn(shop, 'boss')).ok('POST', `admin/orders/${sold.order_id}/payments`, { method: 'counter' })
   const isInDoubt = async () => (await shop.client.call('GET', '/api/v1/settings')).body.clock_in_doubt === true
   check('a month ahead, all staff are warned', await isInDoubt())
   await restart(shop, 0)
   const createdAt = async () => Date.parse((await (await signIn(shop, 'boss')).ok('GET', `admin/bookings/${ahead.reference}`)).orders[0].created_at)
   await until('the order to have the time of the correction', async () => (await createdAt()) < Date.now() + hour)
   check('but not after the correction', !(await isInDoubt()))
-  const list = await (await signIn(shop, 'boss')).call('GET', `admin/departures/${shop.departure}/boarding`)
+  const boss = await signIn(shop, 'boss')
+  const alert = (await boss.ok('GET', 'admin/dashboard')).health.checks.find(({ name }) => name === 'wrong_clock_sales')
+  const listed = (await boss.ok('GET', `admin${alert?.page}`)).orders.map(({ reference }) => reference)
+  check('an alert leads to the orders that were made meanwhile', alert.level === 'warning' && String(listed) === String([sold.reference, ahead.reference]), String(listed))
+  const list = await boss.call('GET', `admin/departures/${shop.departure}/boarding`)
   check('after a start a month ahead, the tickets board', list.text.includes(ticket), list.text)
   const held = await hold(shop)
   check('their departure sells, at the right time', held.status === 201 && Date.parse(held.body.hold_expires_at) < Date.now() + hour, held.text)

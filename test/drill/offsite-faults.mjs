@@ -1,6 +1,6 @@
 // The off-site copy with a bucket that is away, slow, full or damaged, with wrong keys, with a second server, and in a rehearsal.
 import assert from 'node:assert/strict'
-import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '../cluster/wait.mjs'
 import { S3Server } from '../support/s3-server.mjs'
@@ -179,10 +179,34 @@ async function checkMove(check, folder, s3) {
     const target = join(shop.home, 'restored')
     const refused = await shop.restore(target, ['--rehearsal'])
     check('a place that the server has left is not restored unasked', refused.code !== 0 && /offsite_abandoned/.test(refused.text), refused.text)
+    check('the refusal names the new place', refused.text.includes(`s3://${s3.bucket}/corrected --endpoint ${shop.endpoint}`), refused.text)
     const asked = await shop.restore(target, ['--rehearsal', '--until', /--until (\S+Z)/.exec(refused.text)?.[1]])
     check('but with the time that the refusal names', asked.code === 0, asked.text)
   } finally {
     await shop.close()
+  }
+}
+
+async function checkCopyOfFolder(check, folder, s3) {
+  const shop = await OffsiteShop.open(folder, 'unprotected', s3)
+  let twin
+  try {
+    await shop.start()
+    await shop.sellOne()
+    await shop.server.stop()
+    twin = shop.twin(join(shop.home, 'twin'))
+    cpSync(shop.data, twin.data, { recursive: true })
+    await Promise.all([twin.start(), shop.start()])
+    check('without an off-site copy too, a copy of the folder is read-only and the original sells', !(await twin.isSelling()) && (await shop.isSelling()))
+    await twin.server.stop()
+    await twin.start()
+    check('also after a restart', !(await twin.isSelling()))
+    await runAside(['take-over', '--data', twin.data])
+    await twin.server.stop()
+    await twin.start()
+    check('until it takes over', await twin.isSelling())
+  } finally {
+    await Promise.all([shop.close(), twin?.close()])
   }
 }
 
@@ -210,6 +234,7 @@ export async function drill(check, { short }) {
     await checkRestoredBackup(check, shop, link)
     await checkRehearsal(check, shop, link)
     await checkMove(check, folder, s3)
+    await checkCopyOfFolder(check, folder, s3)
   } finally {
     await shop.close()
     s3.stop()

@@ -38,11 +38,21 @@ std::int64_t first_order_since(sql::connection& db, instant since, std::int64_t 
   return low;
 }
 
+order_number_range made_at(sql::connection& db, instant at) {
+  auto const last = last_order_number(db);
+  return {first_order_since(db, at, last), first_order_since(db, at + milliseconds{1}, last) - 1};
+}
+
 order_number_range number_range_of(sql::connection& db, order_list_query const& q) {
   auto const last = last_order_number(db);
   auto out =
       order_number_range{.first = q.from ? first_order_since(db, *q.from, last) : 1,
                          .last = q.before ? first_order_since(db, *q.before, last) - 1 : last};
+  if (q.by_wrong_clock) {
+    auto const at = last_correction_of_orders(db);
+    auto const dated = at ? made_at(db, *at) : order_number_range{};
+    out = {std::max(out.first, dated.first), std::min(out.last, dated.last)};
+  }
   if (q.after && q.sort == order_sort::created_at) {
     auto const seen = std::clamp(q.after->number, std::int64_t{0}, last + 1);
     if (q.descending) {
@@ -183,6 +193,14 @@ class order_list_scan {
 };
 
 }  // namespace
+
+std::optional<instant> last_correction_of_orders(sql::connection& db) {
+  for (auto row = db.prepare("SELECT at FROM clock_corrections ORDER BY seq DESC"); row.step();) {
+    auto const at = value_at<instant>(row, 0);
+    if (auto const [first, last] = made_at(db, at); first <= last) return at;
+  }
+  return std::nullopt;
+}
 
 order_list_page list_orders(sql::connection& db, order_list_query const& query) {
   auto found = order_list_scan{db, query}.candidates();

@@ -32,6 +32,7 @@ struct order_list_query {
   std::optional<sales_channel> channel{};
   std::optional<instant> from{};    // created at or after
   std::optional<instant> before{};  // created before
+  bool by_wrong_clock = false;      // see last_correction_of_orders()
   std::optional<departure_id> departure{};
   std::optional<account_id> account{};
   order_sort sort = order_sort::created_at;
@@ -47,5 +48,7 @@ struct order_list_page {
 
 // The connection is one of the reporting store.
 order_list_page list_orders(sql::connection&, order_list_query const&);
+// The time of the last correction of a clock by which orders were made. They all have that time.
+std::optional<instant> last_correction_of_orders(sql::connection&);
 
 }  // namespace chepiao

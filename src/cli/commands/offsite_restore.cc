@@ -38,19 +38,17 @@ std::string environment_text(char const* name) {
       "请提供恢复密钥；存储桶还需要 --endpoint、AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY"};
 }
 
-[[noreturn]] void refuse_abandoned_copy(instant last) {
+[[noreturn]] void refuse_abandoned_copy(offsite::repository const& copy, instant last) {
   auto const time = to_rfc3339_utc(last);
+  auto const next = std::string{chars_of(copy.read(offsite::kSuccessor))};
   throw storage_error{
       "offsite_abandoned",
-      fmt::format(
-          "the server stopped copying to this place at {0} and went on selling. Restore the "
-          "place that its settings named last, or a later backup. If there is none, repeat this "
-          "with --until {0}",
-          time),
-      fmt::format("服务器已于 {0} "
-                  "停止向该位置复制，此后仍在售票。请从最后设置的位置或更新的备份恢复；若都没有，请"
-                  "加上 --until {0} 重试",
-                  time)};
+      fmt::format("the server stopped copying to this place at {0} and went on selling. Restore {1}"
+                  "a later backup. If that is lost, repeat this with --until {0}",
+                  time, next.empty() ? "" : "the newer copy, " + next + ", or "),
+      fmt::format("服务器已于 {0} 停止向该位置复制，此后仍在售票。请从{1}更新的备份恢复；"
+                  "若已丢失，请加上 --until {0} 重试",
+                  time, next.empty() ? "" : "较新的副本 " + next + " 或")};
 }
 
 // The console's file has the key in its first line, and then says how to use it.
@@ -138,7 +136,8 @@ restored_offsite_copy restore_offsite_copy(std::filesystem::path const& source,
     auto const repository = offsite::repository{patient, from.key};
     // First, so that whatever a running server adds meanwhile counts as later.
     auto const last = repository.last_change();
-    if (!time && patient.get(offsite::kAbandoned) == to_text(last)) refuse_abandoned_copy(last.at);
+    if (!time && patient.get(offsite::kAbandoned) == to_text(last))
+      refuse_abandoned_copy(repository, last.at);
     auto restored = offsite::restore_copy(repository, data_folder, time);
     offsite::await_handover(data_folder, {last, journal::open_journal(data_folder)->end().seq});
     return {std::move(restored), last.is_last, last.at};

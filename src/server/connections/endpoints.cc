@@ -207,7 +207,7 @@ class overview {
         .warnings = warnings(of, !flag.empty()),
         .overridden_by = contract::unless_empty(flag)};
     if (state_.problems.contains(of.id)) out.problem = state_.problems.at(of.id);
-    if (of.id == section_id::offsite && (copy_.is_on || !copy_.missing.empty())) {
+    if (of.id == section_id::offsite && (copy_.is_on || copy_.standby || !copy_.missing.empty())) {
       out.copy = copy_json();
     }
     if (of.needs_site() && flag.empty() && settings_.has_site()) {

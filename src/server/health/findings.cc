@@ -193,6 +193,12 @@ finding offsite_finding(offsite_facts const& copy, check_time const& time) {
           .is_conclusive = false};
 }
 
+std::optional<finding> wrong_clock_sales_finding(milliseconds since_correction) {
+  if (since_correction > std::chrono::days{kClockGapDays}) return std::nullopt;
+  return finding{since_correction < std::chrono::days{1} ? level::warning : level::notice,
+                 {"请核对这些订单的乘车日期", "Check the travel dates of these orders"}};
+}
+
 finding clock_finding(clock_status status) {
   switch (status) {
     case clock_status::ok:

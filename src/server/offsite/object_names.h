@@ -19,6 +19,8 @@ inline constexpr auto kChanges = "changes/";
 inline constexpr auto kChunks = "chunks/";
 // Has the name of the last change, if the server then went on selling without this place.
 inline constexpr auto kAbandoned = "abandoned";
+// Beside it: the place that the server went on with. Empty if there is none.
+inline constexpr auto kSuccessor = "successor";
 
 // An unbroken series of changes. Each start of a server begins one, above all that have a base.
 struct run_id {

@@ -37,11 +37,12 @@ std::optional<position_file::content> position_file::read(
   auto const next = [&] { return parse_integer<std::uint64_t>(take_field(text, ' ')).value_or(0); };
   auto out = content{};
   out.is_copy = next() != identity_of(posix::descriptor{path, O_RDONLY}.get(), path);
-  auto& [last, shared_row] = out.position;
+  auto& [last, shared_row] = out.position.emplace();
   last.run = {next(), next()};
   last.number = next();
   last.is_last = next() == 1;
   shared_row = next();
+  if (last.run.number == 0) out.position.reset();
   return out;
 }
 

@@ -22,11 +22,11 @@ struct copy_position {
 class position_file {
  public:
   struct content {
-    copy_position position;
+    std::optional<copy_position> position;  // none before the first off-site copy
     bool is_copy = false;
   };
 
-  // Nothing if no run has written it.
+  // Nothing if it has not been written.
   static std::optional<content> read(std::filesystem::path const& data_folder);
 
   explicit position_file(std::filesystem::path const& data_folder);

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <exception>
 #include <memory>
+#include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 
 #include "platform/base/failure.h"
 #include "platform/runtime/backoff.h"
+#include "platform/text/byte_view.h"
 #include "server/offsite/copier.h"
 #include "server/offsite/folder_store.h"
 #include "server/offsite/upkeep.h"
@@ -38,11 +40,12 @@ bool is_here(unshared_sale const& sale) {
   return sale.is_here;
 }
 
+// As `chepiao restore` takes it.
 std::string place_text(destination const& to) {
   auto const* const bucket = std::get_if<s3_address>(&to.place);
-  return bucket != nullptr
-             ? fmt::format("{} {} {}", bucket->endpoint, bucket->bucket, bucket->prefix)
-             : std::get<std::filesystem::path>(to.place).string();
+  return bucket != nullptr ? fmt::format("s3://{}/{} --endpoint {}", bucket->bucket, bucket->prefix,
+                                         bucket->endpoint)
+                           : std::get<std::filesystem::path>(to.place).string();
 }
 
 }  // namespace
@@ -200,7 +203,10 @@ void service::claim(destination const& to) {
 void service::use(std::optional<plan> next) {
   auto const is_leaving =
       worker_ && !status().standby && (!next || place_text(next->to) != place_text(plan_->to));
-  if (is_leaving) worker_->is_leaving = true;
+  if (is_leaving) {
+    worker_->next_place = next ? place_text(next->to) : "";
+    worker_->is_leaving = true;
+  }
   end_worker(is_leaving ? kLastUploadTimeout : seconds{0});
   plan_ = std::move(next);
   auto const* const folder = plan_ ? std::get_if<std::filesystem::path>(&plan_->to.place) : nullptr;
@@ -213,12 +219,29 @@ void service::use(std::optional<plan> next) {
            .missing = read_missing_sales(from_.folder),
            .kept_versions = now.kept_versions};
   });
-  set_standby(plan_ ? read_claim(from_.folder).standby() : std::nullopt);
+  set_standby(plan_ ? read_claim(from_.folder).standby() : standby_without_copy());
   if (is_started_ && plan_) {
     worker_ = std::make_unique<worker>();
     auto& thread = *worker_;
     thread.done = std::async(std::launch::async, [this, &thread] { work(*plan_, thread); });
   }
+}
+
+// The copy of a shop that is only being set up or tested does no harm, and becomes an original.
+std::optional<standby_reason> service::standby_without_copy() const {
+  if (!from_.has_revenue) return std::nullopt;
+  if (read_claim(from_.folder).is_copy && from_.has_revenue()) {
+    spdlog::error(
+        "this data folder is a copy, and its original may be selling. To sell here, "
+        "take over under Go live, or with `chepiao take-over`");
+    return standby_reason::copied;
+  }
+  try {
+    mark_as_original(from_.folder);
+  } catch (std::system_error const& e) {
+    report_failure("marking the data folder as the original", e);
+  }
+  return std::nullopt;
 }
 
 void service::take_over() {
@@ -230,16 +253,17 @@ void service::take_over() {
       (now.standby == standby_reason::copied && !is_only_moved)) {
     record_as_restored();
   }
-  offsite::take_over(from_.folder);
-  spdlog::warn("this server takes the off-site copy over, and sells");
+  plan_ ? offsite::take_over(from_.folder) : mark_as_original(from_.folder);
+  spdlog::warn("this server takes over, and sells");
   use(plan_);
 }
 
 // As after a restore, invoice numbers must jump, and the providers can be asked what is missing.
 void service::record_as_restored() const {
-  auto const shared_row = read_claim(from_.folder).position.value_or(copy_position{}).shared_row;
   auto& log = *from_.journals.at("journal.db");
-  auto const until = std::min(log.find(shared_row).value_or(log.end()).at, time_.now());
+  auto const position = plan_ ? read_claim(from_.folder).position : std::nullopt;
+  auto const shared = position ? log.find(position->shared_row) : std::nullopt;
+  auto const until = std::min(shared.value_or(log.end()).at, time_.now());
   write_restore_record(from_.folder, {.restored_to = until, .restored_at = time_.now()});
 }
 
@@ -423,7 +447,9 @@ void service::copy_one_run(plan const& wanted, worker& thread) {
     }
   } while (thread.sleep.wait(copier::kInterval));
   thread.is_server_stopping ? writer.finish() : writer.copy_changes();
-  if (thread.is_leaving) store.put(kAbandoned, to_text(repo.last_change()));
+  if (!thread.is_leaving) return;
+  repo.write(kSuccessor, bytes_of(thread.next_place));
+  store.put(kAbandoned, to_text(repo.last_change()));
 }
 
 }  // namespace chepiao::app::offsite

@@ -57,6 +57,8 @@ class service {
   void claim(destination const&);
 
   void use(std::optional<plan>);
+  // Goes on standby if the folder may not sell. Before anything sells or sends.
+  void check_folder() { use(plan_); }
   // Ends a standby, on the owner's word that no other server sells. A folder that may lack later
   // sales gets a restore record. Throws std::system_error.
   void take_over();
@@ -77,6 +79,7 @@ class service {
     std::future<void> done;
     std::atomic<bool> is_server_stopping = false;
     std::atomic<bool> is_leaving = false;  // the server goes on with another place, or none
+    std::string next_place;                // set before that
     interruptible_sleep first_answer;      // over once the storage has answered, or has failed to
   };
 
@@ -84,6 +87,7 @@ class service {
   void work(plan const&, worker&);
   void copy_one_run(plan const&, worker&);
   void stand_by(plan const&, worker&);
+  std::optional<standby_reason> standby_without_copy() const;
   void record_as_restored() const;
   void report_abandoned(repository const&, writer_claim const&);
   void fail(std::string const& why);

@@ -58,6 +58,8 @@ class source {
   std::map<std::string, journal::archived_log*> journals;
   // A folder that has lost a store gets no new base. Its changes still come from the open files.
   std::function<bool()> has_lost_files = [] { return false; };
+  // Whether its tickets have brought real money. Empty if the folder does not hold the sales.
+  std::function<bool()> has_revenue;
   // For the next copier, if the last could not write it to its file.
   std::optional<copy_position> unrecorded_position;
 

@@ -128,11 +128,18 @@ void await_handover(std::filesystem::path const& data_folder, copy_position cons
   write_claim(data_folder, {.is = writer_claim::status::waiting, .writers = {}});
 }
 
+void mark_as_original(std::filesystem::path const& data_folder) {
+  auto const stored = position_file::read(data_folder);
+  if (stored && !stored->is_copy) return;
+  position_file{data_folder}.write(
+      stored.value_or(position_file::content{}).position.value_or(copy_position{}));
+}
+
 void take_over(std::filesystem::path const& data_folder) {
   auto claim = read_claim(data_folder);
   claim.is = writer_claim::status::taken;
   write_claim(data_folder, claim);
-  if (claim.position) position_file{data_folder}.write(*claim.position);
+  mark_as_original(data_folder);
 }
 
 void record_loss(std::filesystem::path const& data_folder, writer_claim claim) {

@@ -13,7 +13,7 @@
 
 namespace chepiao::app::offsite {
 
-// Why a server with an off-site copy is read-only.
+// Why a server is read-only. Without an off-site copy, it can only know that it is copied.
 enum class standby_reason : std::uint8_t {
   behind,       // the copy has changes that this folder lacks
   copied,       // this folder is a copy of the writer's
@@ -59,6 +59,8 @@ writer_claim read_claim(std::filesystem::path const& data_folder);
 void claim_repository(std::filesystem::path const& data_folder, std::span<base_name const>);
 // For a folder that was restored from a repository which ended at this position.
 void await_handover(std::filesystem::path const& data_folder, copy_position const&);
+// Lets a later start tell this folder from its copies.
+void mark_as_original(std::filesystem::path const& data_folder);
 // The owner's word that this folder is to sell, whatever the repository holds.
 void take_over(std::filesystem::path const& data_folder);
 // Records the loss for later starts, unless the folder has made a newer claim.

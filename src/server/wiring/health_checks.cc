@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "back_office/reports/dashboard_sums.h"
+#include "back_office/order_index/order_list.h"
 #include "catalog/timetable/last_timetable_day.h"
 #include "identity/oidc/provider_errors.h"
 #include "platform/db/mount.h"
@@ -75,10 +75,7 @@ maybe_finding check_stuck_payments(server& s) {
 
 // By the settings alone. A backup or a copy that fails has its own check.
 maybe_finding check_second_copy(server& s) {
-  if (postgres::find_mount(s.config.folder) || s.config.is_rehearsal ||
-      is_staging(s.config.arguments) || !s.back_office.reporting.sums.read(reports::has_revenue)) {
-    return std::nullopt;
-  }
+  if (postgres::find_mount(s.config.folder) || !s.has_revenue()) return std::nullopt;
   auto const copy = s.offsite_copy.status();
   return health::second_copy_finding(
       (copy.is_on && !copy.is_on_data_disk) ||
@@ -90,6 +87,17 @@ maybe_finding check_restore(server& s, health::check_time const& time) {
   auto const record = read_restore_record(s.config.folder);
   if (!record || time.now - record->restored_at > std::chrono::days{30}) return std::nullopt;
   return health::restore_finding(record->restored_to, time);
+}
+
+maybe_finding check_wrong_clock_sales(server& s, instant now) {
+  return s.back_office.reporting.index.read([&](sql::connection& db) -> maybe_finding {
+    using enum order_status;
+    auto const corrected_at = last_correction_of_orders(db);
+    auto const sold =
+        order_list_query{.statuses = {paid, ticketed, changed}, .by_wrong_clock = true, .limit = 1};
+    if (!corrected_at || list_orders(db, sold).orders.empty()) return std::nullopt;
+    return health::wrong_clock_sales_finding(now - *corrected_at);
+  });
 }
 
 std::vector<health::named_certificate> certificates_in_use(server& s) {
@@ -226,6 +234,14 @@ health::check_list health_checks(server& s) {
                   "Tell clerks and drivers that a passenger may show a ticket which is not found, "
                   "and whose seat may have been sold again."},
        .run = [&s, time] { return check_restore(s, time()); }},
+      {.name = "wrong_clock_sales",
+       .label = {"时钟错误期间的销售", "Sales under a wrong clock"},
+       .advice =
+           {"这些车票的乘车日期或时间可能不是旅客想要的。请逐一联系购票人，必要时免手续费退票。",
+            "These tickets may be for another day or time than their buyers meant. Ask each "
+            "buyer, and refund a wrong ticket without a fee."},
+       .page = "/orders?made=wrong_clock",
+       .run = [&s, time] { return check_wrong_clock_sales(s, time().now); }},
       {.name = "offsite",
        .label = {"异地副本", "Off-site copy"},
        .advice = {"请在上线准备的“异地副本”中查看原因和处理办法。",
@@ -242,7 +258,7 @@ health::check_list health_checks(server& s) {
                           {"设置未生效", "Its settings are not in force"},
                           why->second};
          }
-         if (!copy.is_on) return std::nullopt;
+         if (!copy.is_on && !copy.standby) return std::nullopt;
          return health::offsite_finding({copy.on_since, copy.copied_until, copy.error, copy.damage,
                                          copy.standby.has_value(), copy.missing.size()},
                                         time());

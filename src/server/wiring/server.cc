@@ -9,6 +9,7 @@
 #include <spdlog/spdlog.h>
 
 #include "back_office/records/risk_exemptions.h"
+#include "back_office/reports/dashboard_sums.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
@@ -158,6 +159,11 @@ bool server::can_copy_off_site() const {
   return own_journal_ && !postgres::find_mount(config.folder) && !config.is_rehearsal;
 }
 
+bool server::has_revenue() {
+  return !config.is_rehearsal && !is_staging(config.arguments) &&
+         back_office.reporting.sums.read(reports::has_revenue);
+}
+
 void server::set_standby(bool is_on_standby) {
   if (is_on_standby_ && !is_on_standby) {  // a take-over may have made the folder a restored one
     auto const record = read_restore_record(config.folder).value_or(restore_record{});
@@ -197,9 +203,18 @@ void server::start() {
   sales.writer.add_listener(abuse.filter, journal_end);
   sales.writer.add_listener(order_notices.writer, order_notices.resumes_after);
   sales.writer.add_listener(watch.scheduler, journal_end);
-  for (auto* const each :
-       module_list{&accounts, &external_client, &trusted_client, &notify, &read_model, &abuse,
-                   &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &agencies}) {
+  for (auto* const each : module_list{&accounts, &external_client, &trusted_client, &notify,
+                                      &read_model, &abuse, &sales, &back_office}) {
+    each->start();
+  }
+  if (can_copy_off_site()) {
+    // Sums that cannot catch up in time are those of a shop with many sales.
+    offsite_source_.has_revenue = [this] {
+      return !back_office.reporting.sums.catch_up() || has_revenue();
+    };
+    offsite_copy.check_folder();
+  }
+  for (auto* const each : module_list{&catalogs, &watch, &order_notices, &sign_in, &agencies}) {
     each->start();
   }
   order_notices.agencies = agencies.state();

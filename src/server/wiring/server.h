@@ -69,6 +69,7 @@ class server {
   backup_repository open_backups();
 
   guarded_clock& clock_guard() { return time_; }
+  bool has_revenue();  // in real money
 
  private:
   void start();

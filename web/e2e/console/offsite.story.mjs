@@ -41,6 +41,14 @@ export default async function ({ open, step, t, server }) {
     await owner.inspect('failed')
   })
 
+  await step('another place needs a new file', async () => {
+    await fillSection(owner, 'offsite', { folder: `${place}-new` })
+    await visible(card.getByText(t('c.goLive.offsite.moved')))
+    await button(t('c.ui.save'), card).click()
+    await visible(card.getByText(t('c.ui.required')))
+    await owner.inspect('moved')
+  })
+
   await step('the file restores the copy', async () => {
     const restored = run('restore', `${place}-unplugged`, '--recovery-key-file', keyFile, '--data', join(folder, 'data'), '--rehearsal')
     assert.equal(restored.code, 0, restored.out + restored.err)

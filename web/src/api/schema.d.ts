@@ -28510,6 +28510,8 @@ export interface operations {
                 from?: string;
                 /** @description The language of the headings. */
                 lang?: "zh" | "en";
+                /** @description `wrong_clock`: only the orders that were made while the server's clock was last ahead. */
+                made?: "wrong_clock";
                 /** @description What a row is. */
                 rows?: "orders" | "tickets";
                 /** @description A leading `-` sorts downwards. */
@@ -28587,6 +28589,8 @@ export interface operations {
                 from?: string;
                 /** @description The page size. */
                 limit?: number;
+                /** @description `wrong_clock`: only the orders that were made while the server's clock was last ahead. */
+                made?: "wrong_clock";
                 /** @description A leading `-` sorts downwards. */
                 sort?: "created_at" | "-created_at" | "total" | "-total";
                 /** @description One order status, or several separated by commas. */

@@ -37,6 +37,7 @@ result<order_list_query> order_filters(timetable const& schedule, auto const& gi
   }
   query.departure = TRY(parsed_if(given.departure, parse_departure_id, "departure"));
   query.account = TRY(parsed_if(given.customer, parse_customer_id, "customer"));
+  query.by_wrong_clock = given.made.has_value();
   query.descending = given.sort.starts_with('-');
   query.sort = given.sort.ends_with("total") ? order_sort::total : order_sort::created_at;
   if (given.until && given.until < given.from) return refuse(refusal_code::invalid_field, "until");

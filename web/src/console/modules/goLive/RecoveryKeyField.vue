@@ -9,7 +9,7 @@ import type { Field } from './api'
 import { newRecoveryKey, restoreCommand } from './offsite'
 import SectionField from './SectionField.vue'
 
-const { values } = defineProps<{ field: Field; values: Record<string, string | undefined>; error?: string }>()
+const { values } = defineProps<{ field: Field; values: Record<string, string | undefined>; isMoved: boolean; error?: string }>()
 const value = defineModel<string | undefined>({ required: true })
 
 const { t } = useI18n()
@@ -23,7 +23,7 @@ const savedCommand = ref<string>()
 
 function download(): void {
   savedCommand.value = command.value
-  saveFile(new Blob([`${created.value}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
+  saveFile(new Blob([`${value.value?.trim()}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
 }
 
 function create(): void {
@@ -40,6 +40,12 @@ function create(): void {
       {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
       <UiButton v-if="savedCommand !== command" class="mt-2 flex" @click="download">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
     </UiNotice>
-    <UiButton v-else :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
+    <template v-else>
+      <UiNotice v-if="isMoved" tone="warn">
+        {{ t('c.goLive.offsite.moved') }}
+        <UiButton v-if="value" class="mt-2 flex" @click="download">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
+      </UiNotice>
+      <UiButton :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
+    </template>
   </div>
 </template>

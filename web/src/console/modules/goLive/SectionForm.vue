@@ -11,7 +11,7 @@ import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import type { Connections, Section } from './api'
-import { isUnusedField } from './offsite'
+import { isUnusedField, restoreCommand } from './offsite'
 import RecoveryKeyField from './RecoveryKeyField.vue'
 import SectionField from './SectionField.vue'
 import { isOtherProvidersField } from './sms'
@@ -50,7 +50,9 @@ const isUnused = (name: string): boolean => (section.name === 'sms' ? isOtherPro
 const usedFields = computed(() => section.fields.filter(({ name }) => !isUnused(name)))
 const mainFields = computed(() => usedFields.value.filter((each) => !each.advanced && (section.stored || each.name !== 'only_refunds')))
 const advancedFields = computed(() => usedFields.value.filter((each) => each.advanced))
-const emptyFields = computed(() => section.fields.filter(({ name, required, secret, is_set }) => required && !(secret && is_set) && !values.value[name]?.trim()).map(({ name }) => name))
+// The recovery key's file names the place, so a new place needs a new file.
+const isMoved = computed(() => section.name === 'offsite' && section.stored && restoreCommand(values.value, '') !== restoreCommand(storedValues(), ''))
+const emptyFields = computed(() => section.fields.filter(({ name, required, secret, is_set }) => required && !(secret && is_set && !isMoved.value) && !values.value[name]?.trim()).map(({ name }) => name))
 
 async function showChange(next: Connections): Promise<void> {
   emit('changed', next)
@@ -126,7 +128,7 @@ watch(() => JSON.stringify(section.fields), () => (values.value = storedValues()
     <template v-if="isEditable">
       <div class="grid gap-4 sm:grid-cols-2">
         <template v-for="field in mainFields" :key="field.name">
-          <RecoveryKeyField v-if="field.name === 'recovery_key'" v-model="values[field.name]" :field="field" :values="values" :error="errorAt(field.name)" />
+          <RecoveryKeyField v-if="field.name === 'recovery_key'" v-model="values[field.name]" :field="field" :values="values" :is-moved="isMoved" :error="errorAt(field.name)" />
           <SectionField v-else v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
         </template>
         <FormField v-if="section.name === 'mail'" v-model="sendTo" type="email" :label="t('c.goLive.sendTo')" :error="errorAt('send_to')" />

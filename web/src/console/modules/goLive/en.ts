@@ -146,6 +146,7 @@ export default {
       refund: 'Refund',
       truncated: 'There may be more sales that only one side has.',
     },
+    moved: 'Your recovery key’s file names the old location. Create a new key, or enter the old one, and replace that file.',
     createKey: 'Create a recovery key',
     downloadAgain: 'The location has changed: download the file again',
     keepKey: 'It was also downloaded as {file}. Print it or put it in a password manager before you save. It is never shown again, and without it nobody can restore the copy.',

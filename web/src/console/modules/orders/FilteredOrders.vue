@@ -21,7 +21,7 @@ import { statusTones } from './orderText'
 const { t } = useI18n()
 const access = useAccessStore()
 const list = useList({
-  filters: { status: '', channel: '', from: '', until: '', departure: '', customer: '' } satisfies Query<'/admin/orders'>,
+  filters: { status: '', channel: '', from: '', until: '', departure: '', customer: '', made: '' } satisfies Query<'/admin/orders'>,
   sort: '-created_at',
   load: listOrders,
 })
@@ -34,7 +34,7 @@ const statuses = computed(() => [
   ...[...new Set([...Object.keys(statusTones), list.filters.status])].filter(Boolean).map((value) => ({ value, text: value.split(',').map(statusText).join(', ') })),
 ])
 const channels = computed(() => [all.value, ...['web', 'counter', 'agency'].map((value) => ({ value, text: t(`c.orders.channels.${value}`) }))])
-const linkedFilters = computed(() => (['departure', 'customer'] as const).filter((name) => list.filters[name]))
+const linkedFilters = computed(() => (['departure', 'customer', 'made'] as const).filter((name) => list.filters[name]))
 
 const exporting = useAsyncAction(exportOrders)
 const exports = computed(() => (['orders', 'tickets'] as const).flatMap((rows) => (['xlsx', 'csv'] as const).map((format) => ({

@@ -29,7 +29,7 @@ export default {
   },
   total: 'Total',
   test: 'Test order',
-  filter: { from: 'Ordered from', until: 'Ordered until', departure: 'One departure only', customer: 'One customer only', remove: 'Remove the filter: {name}' },
+  filter: { from: 'Ordered from', until: 'Ordered until', departure: 'One departure only', customer: 'One customer only', made: 'Made under a wrong clock', remove: 'Remove the filter: {name}' },
   search: {
     label: 'Find an order',
     placeholder: 'Reference, name, document, email, phone or ticket',

@@ -27,7 +27,7 @@ export default {
   },
   total: '金额',
   test: '测试订单',
-  filter: { from: '下单日期从', until: '下单日期至', departure: '仅显示某一班次的订单', customer: '仅显示某一客户的订单', remove: '移除筛选：{name}' },
+  filter: { from: '下单日期从', until: '下单日期至', departure: '仅显示某一班次的订单', customer: '仅显示某一客户的订单', made: '仅显示时钟错误期间的订单', remove: '移除筛选：{name}' },
   search: {
     label: '查找订单',
     placeholder: '预订号、姓名、证件号、邮箱、手机号或票号',
