@@ -118,8 +118,9 @@ finding second_copy_finding(bool has_one) {
 }
 
 finding restore_finding(instant restored_to, check_time const& time) {
-  return {level::notice, worded("{} 之后如有销售，不在数据中", "Any sales after {} are missing",
-                                time_text(restored_to, time))};
+  return {level::notice,
+          worded("原服务器在 {} 之后如有销售，不在数据中",
+                 "Any sales of the old server after {} are missing", time_text(restored_to, time))};
 }
 
 finding read_model_finding(std::uint64_t lag_rows, std::uint64_t failures, bool is_stopped) {
@@ -193,8 +194,9 @@ finding offsite_finding(offsite_facts const& copy, check_time const& time) {
           .is_conclusive = false};
 }
 
-std::optional<finding> wrong_clock_sales_finding(milliseconds since_correction) {
+std::optional<finding> wrong_clock_sales_finding(bool has_tickets, milliseconds since_correction) {
   if (since_correction > std::chrono::days{kClockGapDays}) return std::nullopt;
+  if (!has_tickets) return finding{level::ok, {"没有需要核对的车票", "No tickets to check"}};
   return finding{since_correction < std::chrono::days{1} ? level::warning : level::notice,
                  {"请核对这些订单的乘车日期", "Check the travel dates of these orders"}};
 }

@@ -49,7 +49,7 @@ struct offsite_facts {
 finding offsite_finding(offsite_facts const&, check_time const&);
 finding clock_finding(clock_status);
 // Nothing once the tickets are long past.
-std::optional<finding> wrong_clock_sales_finding(milliseconds since_correction);
+std::optional<finding> wrong_clock_sales_finding(bool has_tickets, milliseconds since_correction);
 finding jobs_finding(std::span<job_view const>);  // all but the backup
 
 // Whether a failure is the service's, and not that of one request or of a visitor.

@@ -95,8 +95,9 @@ maybe_finding check_wrong_clock_sales(server& s, instant now) {
     auto const corrected_at = last_correction_of_orders(db);
     auto const sold =
         order_list_query{.statuses = {paid, ticketed, changed}, .by_wrong_clock = true, .limit = 1};
-    if (!corrected_at || list_orders(db, sold).orders.empty()) return std::nullopt;
-    return health::wrong_clock_sales_finding(now - *corrected_at);
+    if (!corrected_at) return std::nullopt;
+    return health::wrong_clock_sales_finding(!list_orders(db, sold).orders.empty(),
+                                             now - *corrected_at);
   });
 }
 

@@ -34,6 +34,17 @@ it('starts anew after a refusal', async () => {
   expect(call.mock.calls[1]?.[1]).not.toBe(call.mock.calls[0]?.[1])
 })
 
+it('starts anew after a read-only server has refused it, unless an earlier attempt got no answer', async () => {
+  const call = failing(503, 'server_replaced')
+  const request = useDurableRequest('sale', call)
+  await request.send('first')
+  expect(request.isUncertain.value).toBe(false)
+  call.mockRejectedValueOnce(new ApiError(networkProblem))
+  await request.send('second')
+  await request.retry()
+  expect(request.isUncertain.value).toBe(true)
+})
+
 it('gets its result again after a reload, until it is finished', async () => {
   const call = vi.fn(async (body: string, key: string) => `${body} ${key}`)
   const before = useDurableRequest('sale', call)

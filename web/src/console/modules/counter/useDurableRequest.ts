@@ -11,6 +11,9 @@ export function isRefusal(error: unknown): boolean {
   return status >= 400 && status < 500 && ![401, 408, 429].includes(status)
 }
 
+// A read-only server does nothing, but it may have done an earlier attempt.
+const isReadOnly = (error: unknown) => error instanceof ApiError && ['server_replaced', 'data_files_lost'].includes(error.problem.code)
+
 interface DurableOptions {
   isHarmless?: boolean
   keptMs?: number
@@ -23,16 +26,19 @@ export function useDurableRequest<Body, Result>(name: string, call: (body: Body,
   const found = findRequest<Body>(name, keptMs)
   const stored = shallowRef(found)
   const result = shallowRef<Result>()
+  let triedKey = found?.key
 
   const { run: retry, pending, problem } = useAsyncAction(async () => {
     const request = stored.value
     if (!request) return
+    const isFirstAttempt = triedKey !== request.key
+    triedKey = request.key
     try {
       const answer = await call(request.body, request.key)
       storeRequest(name, { ...request, isAnswered: true })
       result.value = answer
     } catch (error) {
-      if (isRefusal(error)) finish()
+      if (isRefusal(error) || (isFirstAttempt && isReadOnly(error))) finish()
       throw error
     }
   })

@@ -17,7 +17,7 @@ import SectionCard from './SectionCard.vue'
 import SectionForm from './SectionForm.vue'
 import TestModeSection from './TestModeSection.vue'
 
-type Step = Connections['checklist'][number]['name']
+type Step = Connections['checklist'][number]['name'] | 'offsite'
 
 // The steps that are done on another page.
 const pages = { timetable: '/setup', fares: '/catalog/fares', second_factor: '/staff/two-step', tax: '/settings#tax-rates', tax_distances: '/settings#tax-rates', seller_address: '/settings#seller-address', terms: '/shop/pages/terms' }
@@ -56,7 +56,7 @@ function show(next: Connections): void {
 
 watch(missing, (steps) => {
   for (const step of steps) if (!isElsewhere(step) && step !== 'test_mode') opened[sectionFor(step)] = true
-  if (store.settings?.replaced || store.settings?.missing_sales) opened.offsite = true
+  if (store.settings?.replaced || store.settings?.missing_sales) void goTo('offsite')
 }, { once: true })
 </script>
 

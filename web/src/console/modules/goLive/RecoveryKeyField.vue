@@ -21,29 +21,29 @@ const hasPlace = computed(() => (values['storage'] === 'folder' ? ['folder'] : [
 const command = computed(() => restoreCommand(values, fileName))
 const savedCommand = ref<string>()
 
-function download(): void {
+function download(key: string): void {
   savedCommand.value = command.value
-  saveFile(new Blob([`${value.value?.trim()}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
+  saveFile(new Blob([`${key.trim()}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
 }
 
 function create(): void {
   value.value = created.value = newRecoveryKey()
-  download()
+  download(created.value)
 }
 </script>
 
 <template>
   <div class="space-y-2 sm:col-span-2">
-    <SectionField v-model="value" section="offsite" :field="field" :error="error" />
+    <SectionField v-model="value" section="offsite" :field="isMoved ? { ...field, is_set: false } : field" :error="created && created === value ? undefined : error" />
     <UiNotice v-if="created && created === value" tone="warn">
       <code class="block font-semibold wrap-anywhere">{{ created }}</code>
       {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
-      <UiButton v-if="savedCommand !== command" class="mt-2 flex" @click="download">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
+      <UiButton v-if="savedCommand !== command" class="mt-2 flex" @click="download(created)">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
     </UiNotice>
     <template v-else>
       <UiNotice v-if="isMoved" tone="warn">
         {{ t('c.goLive.offsite.moved') }}
-        <UiButton v-if="value" class="mt-2 flex" @click="download">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
+        <UiButton v-if="value" class="mt-2 flex" @click="download(value)">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
       </UiNotice>
       <UiButton :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
     </template>

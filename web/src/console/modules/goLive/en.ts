@@ -126,7 +126,7 @@ export default {
     standbyHeading: 'This server is read-only',
     standby: {
       behind: 'The off-site copy has later data than this server. Either another server has taken over, or this machine was started from an older snapshot. If no other server sells, restore the copy into a new folder.',
-      copied: 'Its data folder is a copy, and the original may still be selling. If you have moved the shop here and the original is off, take over.',
+      copied: 'Its data folder is a copy, and the original may still be selling. To move the shop here, take over only if the original has been off since you copied it. Otherwise its later sales are missing here: stop it, and copy it again.',
       from_backup: 'It was restored from a backup, and the off-site copy may hold later sales. Restore the copy instead; if it is on a disk, mount that first.',
       restored: 'It was restored from the off-site copy, and the old server may still be selling. Stop the old one. If nothing has changed there since the restore, this one then sells by itself; otherwise restore again. If the old one is permanently gone, take over.',
     },

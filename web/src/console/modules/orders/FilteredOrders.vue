@@ -62,6 +62,7 @@ const exports = computed(() => (['orders', 'tickets'] as const).flatMap((rows) =
       <ActionMenu :label="$t('c.ui.export')" :actions="exports" :pending="exporting.pending.value" />
     </div>
   </FilterBar>
+  <UiNotice v-if="list.filters.made" tone="warn">{{ $t('c.orders.wrongClock') }}</UiNotice>
   <UiProblem :problem="exporting.problem.value" />
   <UiNotice v-if="list.page?.isUpToDate === false" tone="warn">{{ $t('c.orders.behind') }}</UiNotice>
   <OrderTable :list="list" />

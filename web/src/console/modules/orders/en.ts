@@ -29,6 +29,7 @@ export default {
   },
   total: 'Total',
   test: 'Test order',
+  wrongClock: 'These buyers may have meant another day or time. Ask each of them, and refund a wrong ticket without a fee, under More actions.',
   filter: { from: 'Ordered from', until: 'Ordered until', departure: 'One departure only', customer: 'One customer only', made: 'Made under a wrong clock', remove: 'Remove the filter: {name}' },
   search: {
     label: 'Find an order',

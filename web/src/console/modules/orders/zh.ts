@@ -27,6 +27,7 @@ export default {
   },
   total: '金额',
   test: '测试订单',
+  wrongClock: '这些车票的乘车日期或时间可能不是旅客想要的。请逐一联系购票人；买错的车票请在“更多操作”中免手续费退票。',
   filter: { from: '下单日期从', until: '下单日期至', departure: '仅显示某一班次的订单', customer: '仅显示某一客户的订单', made: '仅显示时钟错误期间的订单', remove: '移除筛选：{name}' },
   search: {
     label: '查找订单',
