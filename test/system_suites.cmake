@@ -22,7 +22,7 @@ chepiao_suite(sim/agency-seeds-6 PROGRAMS chepiao_agency_sim SECONDS 70 COMMAND 
 chepiao_suite(sim/agency-mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --agency --check)
 chepiao_suite(walk PROGRAMS chepiao SECONDS 105 COMMAND node test/walk/run.mjs --seeds 1..5)
 chepiao_suite(walk/year PROGRAMS chepiao SECONDS 25 COMMAND node test/walk/run.mjs --seed 6 --year --steps 240)
-foreach(script agency-after-pause call-renumbered refused-on-board returned-pass-fee stranded-renumbered test-keys wrong-clock wrong-clock-kiosk wrong-clock-takings wrong-clock-waiting)
+foreach(script agency-after-pause call-renumbered refused-on-board returned-pass-fee stranded-renumbered test-keys waitlist-cut-off wrong-clock wrong-clock-kiosk wrong-clock-takings wrong-clock-waiting)
   chepiao_suite(walk/${script} PROGRAMS chepiao SECONDS 5 COMMAND node test/walk/run.mjs --script test/walk/scripts/${script}.jsonl)
 endforeach()
 # Both steps are primes, so the two suites rarely try the same point.

@@ -97,7 +97,7 @@ bool may_travel(book const& b,
 bool is_still_served(awaited_departure const& d, stretch on) {
   return d.at.serves(on.from, on.to) &&
          !live_leg_of(d.train, journey_on(d.rules.schedule, d.train, d.at.id, on), state_of(&d.at))
-              .has_left(d.now);
+              .has_left(d.now + sales_cut_off(d.rules.limits, kWaitlistChannel));
 }
 
 waiting_wish on_stretch(departure_id id, wished_stretch const& where) {
