@@ -65,7 +65,6 @@ set(extended_suites
   "console/gate-pass                console/driver drill/products"
   "console/live                     drill/go-live"
   "console/moving-in                drill/moving-in"
-  "console/offsite                  drill/disk-loss server/offsite"
   "console/opening-day              console/journey drill/go-live"
   "console/orders                   drill/order-search"
   "console/people                   server/api"

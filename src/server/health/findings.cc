@@ -163,11 +163,13 @@ finding backup_finding(std::span<job_view const> jobs, check_time const& time) {
 
 finding offsite_finding(offsite_facts const& copy, check_time const& time) {
   if (copy.is_on_standby) {
-    return {.is = level::critical,
-            .summary = {"售票已停止：可能有另一台服务器在售票，或副本中有更新的销售记录",
-                        "Sales stopped: another server may be selling, or the copy is newer"},
-            .cause = copy.error,
-            .subjects = {"replaced"}};
+    return {
+        .is = level::critical,
+        .summary =
+            {"售票已停止：本机的数据是复制来的或已过时，可能有另一台服务器在售票",
+             "Sales stopped: this data is copied or outdated, and another server may be selling"},
+        .cause = copy.error,
+        .subjects = {"replaced"}};
   }
   auto const lag = time.now - copy.copied_until.value_or(copy.on_since);
   auto const is_first_copy = !copy.copied_until && copy.error.empty();

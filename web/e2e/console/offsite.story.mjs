@@ -17,23 +17,29 @@ export default async function ({ open, step, t, server }) {
   const [copied, failed] = ['copiedUntil', 'failed'].map((name) => t(`c.goLive.offsite.${name}`, { time: '\n', reason: '\n' }).split('\n')[0].trim())
   let card
 
-  await step('a recovery key is made and saved as a file, with the command that restores', async () => {
+  await step('a recovery key is made and saved as a file', async () => {
     await owner.goto('/go-live')
     card = await openSection(owner, 'offsite')
     await card.scrollIntoViewIfNeeded()
     await owner.inspect('bucket')
     await field(t('c.goLive.sections.offsite.storage.label'), card).selectOption('folder')
-    await fillSection(owner, 'offsite', { folder: place })
+    await fillSection(owner, 'offsite', { folder: `${place}-mistyped` })
     const [download] = await Promise.all([page.waitForEvent('download'), button(t('c.goLive.offsite.createKey'), card).click()])
     await download.saveAs(keyFile)
     const sheet = readFileSync(keyFile, 'utf8')
     await visible(card.getByText(sheet.split('\n')[0]))
-    assert(sheet.includes(`chepiao restore ${place} --recovery-key-file`), sheet)
     await owner.inspect('key')
   })
 
+  await step('after a correction of the place, saving gives a file with the command that restores', async () => {
+    await fillSection(owner, 'offsite', { folder: place })
+    const [download] = await Promise.all([page.waitForEvent('download'), saveSection(owner, 'offsite')])
+    await download.saveAs(keyFile)
+    const sheet = readFileSync(keyFile, 'utf8')
+    assert(sheet.includes(`chepiao restore ${place} --recovery-key-file`), sheet)
+  })
+
   await step('the page shows how far the copy has come, and why it stops', async () => {
-    await saveSection(owner, 'offsite')
     await visible(card.getByText(copied))
     renameSync(place, `${place}-unplugged`)
     await signInToApi(server.url, 'staff')

@@ -41,7 +41,7 @@ export default {
   notSaved: 'This device could not save that. Free some storage and try again.',
   conflictsText: 'The server refused what was recorded on this device for these tickets.',
   delayHeading: 'Report a delay',
-  delayText: 'How far behind the timetable are you, from {stop} on? Passengers are notified. A long delay gives them free refunds, even if you clear it later.',
+  delayText: 'How far behind the timetable are you, from {stop} on? Passengers who can be reached are notified. A long delay gives them free refunds, even if you clear it later.',
   announce: 'Announce',
   sale: {
     title: 'Sell tickets',

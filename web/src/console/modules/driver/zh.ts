@@ -39,7 +39,7 @@ export default {
   notSaved: '本设备无法保存，请释放存储空间后重试。',
   conflictsText: '服务器拒绝了本设备对这些车票所做的登记。',
   delayHeading: '报告晚点',
-  delayText: '从{stop}起比时刻表晚多久？系统会通知旅客。晚点较久时旅客可免费退票，即使之后取消晚点也不受影响。',
+  delayText: '从{stop}起比时刻表晚多久？系统会通知能联系到的旅客。晚点较久时旅客可免费退票，即使之后取消晚点也不受影响。',
   announce: '发布',
   sale: {
     title: '车上售票',

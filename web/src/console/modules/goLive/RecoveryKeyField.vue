@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The recovery key of the off-site copy. A new one is made in the browser, and saved as a file at once.
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'
@@ -9,7 +9,7 @@ import type { Field } from './api'
 import { newRecoveryKey, restoreCommand } from './offsite'
 import SectionField from './SectionField.vue'
 
-const { values } = defineProps<{ field: Field; values: Record<string, string | undefined>; isMoved: boolean; error?: string }>()
+const { values, isSaving } = defineProps<{ field: Field; values: Record<string, string | undefined>; isMoved: boolean; isSaving: boolean; error?: string }>()
 const value = defineModel<string | undefined>({ required: true })
 
 const { t } = useI18n()
@@ -18,13 +18,17 @@ const created = ref<string>()
 // The file names the place.
 const hasPlace = computed(() => (values['storage'] === 'folder' ? ['folder'] : ['endpoint', 'bucket']).every((name) => values[name]?.trim()))
 
-const command = computed(() => restoreCommand(values, fileName))
-const savedCommand = ref<string>()
+const sheetOf = (key: string) => `${key.trim()}\n\n${t('c.goLive.offsite.sheet')}\n\n${restoreCommand(values, fileName)}\n`
+let downloaded: string | undefined
 
 function download(key: string): void {
-  savedCommand.value = command.value
-  saveFile(new Blob([`${key.trim()}\n\n${t('c.goLive.offsite.sheet')}\n\n${command.value}\n`], { type: 'text/plain' }), fileName)
+  if (downloaded === sheetOf(key)) return
+  downloaded = sheetOf(key)
+  saveFile(new Blob([downloaded], { type: 'text/plain' }), fileName)
 }
+
+// The last file must have the key and the place that are saved, also if they were typed or corrected since.
+watch(() => isSaving, () => isSaving && value.value && download(value.value))
 
 function create(): void {
   value.value = created.value = newRecoveryKey()
@@ -38,13 +42,9 @@ function create(): void {
     <UiNotice v-if="created && created === value" tone="warn">
       <code class="block font-semibold wrap-anywhere">{{ created }}</code>
       {{ t('c.goLive.offsite.keepKey', { file: fileName }) }}
-      <UiButton v-if="savedCommand !== command" class="mt-2 flex" @click="download(created)">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
     </UiNotice>
     <template v-else>
-      <UiNotice v-if="isMoved" tone="warn">
-        {{ t('c.goLive.offsite.moved') }}
-        <UiButton v-if="value" class="mt-2 flex" @click="download(value)">{{ t('c.goLive.offsite.downloadAgain') }}</UiButton>
-      </UiNotice>
+      <UiNotice v-if="isMoved" tone="warn">{{ t('c.goLive.offsite.moved') }}</UiNotice>
       <UiButton :disabled="!hasPlace" @click="create">{{ t('c.goLive.offsite.createKey') }}</UiButton>
     </template>
   </div>

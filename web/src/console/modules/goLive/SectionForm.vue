@@ -128,7 +128,7 @@ watch(() => JSON.stringify(section.fields), () => (values.value = storedValues()
     <template v-if="isEditable">
       <div class="grid gap-4 sm:grid-cols-2">
         <template v-for="field in mainFields" :key="field.name">
-          <RecoveryKeyField v-if="field.name === 'recovery_key'" v-model="values[field.name]" :field="field" :values="values" :is-moved="isMoved" :error="errorAt(field.name)" />
+          <RecoveryKeyField v-if="field.name === 'recovery_key'" v-model="values[field.name]" :field="field" :values="values" :is-moved="isMoved" :is-saving="pending && attempted === 'save'" :error="errorAt(field.name)" />
           <SectionField v-else v-model="values[field.name]" :section="section.name" :field="field" :error="errorAt(field.name)" />
         </template>
         <FormField v-if="section.name === 'mail'" v-model="sendTo" type="email" :label="t('c.goLive.sendTo')" :error="errorAt('send_to')" />

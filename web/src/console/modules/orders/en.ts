@@ -135,7 +135,7 @@ export default {
   cash: { action: 'Take payment', text: 'Collect {amount} from the customer. The order is paid once you confirm.', taken: 'Payment received', done: 'Payment recorded' },
   waiver: {
     action: 'Refund without a fee',
-    text: 'These tickets are refunded, also long after the trip. Seats are released at once and cannot be restored. Your name and the reason are recorded, and the customer is notified.',
+    text: 'These tickets are refunded, also long after the trip. Seats are released at once and cannot be restored. Your name and the reason are recorded. The buyer is notified only if they can be reached.',
     cardText: 'The unused value is refunded, and the card can no longer be used. Your name and the reason are recorded.',
     leavesChild: 'A child’s ticket would stay valid without an adult in this order.',
     reason: 'Reason',

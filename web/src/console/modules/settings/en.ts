@@ -48,7 +48,7 @@ export default {
   saved: 'The settings are in force',
   outdated: 'Someone has just changed the settings, and yours were not saved. The page now shows their values beside what you typed; check them and save again.',
   confirmZone: 'Change the time zone?',
-  confirmZoneText: 'This moves departures with sold tickets ({count}), and their passengers are notified.',
+  confirmZoneText: 'This moves departures with sold tickets ({count}), and passengers who can be reached are notified.',
   history: 'History of changes',
   noHistory: 'No setting has been changed yet',
   when: 'When',

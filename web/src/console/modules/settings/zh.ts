@@ -39,7 +39,7 @@ export default {
   saved: '设置已生效',
   outdated: '有人刚刚修改了设置，您的修改尚未保存。页面已显示最新的值并保留了您的输入，请核对后再次保存。',
   confirmZone: '更改时区？',
-  confirmZoneText: '有 {count} 个已售票的班次的发车时间会改变，旅客将收到通知。',
+  confirmZoneText: '有 {count} 个已售票的班次的发车时间会改变，能联系到的旅客将收到通知。',
   history: '修改记录',
   noHistory: '设置还没有被修改过',
   when: '时间',

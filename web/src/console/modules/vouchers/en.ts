@@ -55,7 +55,7 @@ export default {
     void: 'Void',
     voidHeading: 'Void {id}?',
     voidVoucher: 'Its code never works again, and its balance is written off. Tickets that it has bought stay valid, and their refunds go to a new voucher. This cannot be undone.',
-    voidPass: 'The pass ends, nothing is refunded, and its buyer is notified. Rides already booked stay valid. This cannot be undone. From tomorrow, “Give fee back” on its booking can return the unused value.',
+    voidPass: 'The pass ends, nothing is refunded, and its buyer is notified if they can be reached. Rides already booked stay valid. This cannot be undone. From tomorrow, “Give fee back” on its booking can return the unused value.',
     voided: '{id} voided',
   },
 } satisfies typeof zh
