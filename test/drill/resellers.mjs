@@ -124,7 +124,8 @@ async function crashes(check, operator) {
       cpSync(join(data, name), join(before, name), { recursive: true })
     }
     removeFolder(data)
-    cpSync(before, data, { recursive: true })
+    // A crash leaves the original, which this file would show to be a copy.
+    cpSync(before, data, { recursive: true, filter: (path) => !path.endsWith('/offsite.position') })
     reopenLastCharge()
   })
   check('a charge whose order was not paid is given back', (await operator.balance('unlucky')) === 0)
